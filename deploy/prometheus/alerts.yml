@@ -63,6 +63,15 @@ groups:
           summary: 'the replicas of {{ $labels.app }} look full: clients may wait or give up, which its own counters do not show'
           runbook: docs/how-to/runbook.md#productifyreplicaslookfull
 
+      - alert: ProductifyRetryStorm
+        expr: max by (group, app) (avg_over_time(pfy_optimizer_retry_storm[3m])) > 0.6
+        for: 1m
+        labels:
+          severity: page
+        annotations:
+          summary: 'retries seem to keep {{ $labels.app }} overloaded on its most replicas: scaling cannot end this, so shed load or pause the retries'
+          runbook: docs/how-to/runbook.md#productifyretrystorm
+
       - alert: ProductifyLoadInDoubt
         expr: sum(rate(pfy_safety_corrections_total{kind="doubt"}[5m])) > 0
         for: 15m

@@ -555,3 +555,20 @@ tests:
       - eval_time: 10m
         alertname: ProductifyScaleUpRefused
         exp_alerts: []
+
+  - name: a retry storm pages once it has lasted three minutes
+    interval: 1m
+    input_series:
+      - series: 'pfy_optimizer_retry_storm{app="shop", group="web"}'
+        values: '0x9 1 0x9 1x9'
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ProductifyRetryStorm
+        exp_alerts: []
+      - eval_time: 26m
+        alertname: ProductifyRetryStorm
+        exp_alerts:
+          - exp_labels: {severity: page, app: shop, group: web}
+            exp_annotations:
+              summary: 'retries seem to keep shop overloaded on its most replicas: scaling cannot end this, so shed load or pause the retries'
+              runbook: docs/how-to/runbook.md#productifyretrystorm

@@ -69,10 +69,11 @@ public enum Series {
           "Gauge of requests held through a cold start")),
 
   /**
-   * The busy workers of all replicas. This and the next two come only without sight of an overload.
+   * The busy workers of all replicas. This and the pool size come only without sight of an
+   * overload.
    */
   BUSY_WORKERS,
-  /** The work of the busiest replica in two minutes, as a multiple of the mean. */
+  /** The work or the CPU of the busiest replica in some minutes, as a multiple of the mean. */
   IMBALANCE,
   /** The workers that a replica says it has. */
   POOL_SIZE,
@@ -102,7 +103,9 @@ public enum Series {
   /** The share of its memory limit that the fullest container uses, in the mean of the replicas. */
   MEMORY_SHARE,
   /** The containers that have just been restarted, or killed for their memory. */
-  RESTARTS;
+  RESTARTS,
+  /** The replicas that have served, and have become unready although nobody removes them. */
+  UNREADY_REPLICAS;
 
   private final Optional<Weight> weight;
   private final List<Metric> metrics;

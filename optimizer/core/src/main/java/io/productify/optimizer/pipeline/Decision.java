@@ -11,6 +11,7 @@ import io.productify.optimizer.plan.engine.PlanPrice;
 import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.engine.binding.BindingLimits;
 import io.productify.optimizer.plan.engine.reactive.RuleInput;
+import io.productify.optimizer.plan.learning.Incident;
 import io.productify.optimizer.plan.limits.EffectiveLimits;
 import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.Horizon;
@@ -236,6 +237,11 @@ public record Decision(
   /** Returns the CPU, if that is the load. */
   public Optional<CpuFigures> cpu() {
     return load.flatMap(expected -> expected.lesson().need().cpu());
+  }
+
+  /** Returns the errors, the slowness or the backlog that the plan answers. */
+  public Optional<Incident> incident() {
+    return load().flatMap(expected -> expected.lesson().remarks().incident());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.productify.optimizer.pipeline;
 
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.request.PlanRequest;
 import java.util.Optional;
 
@@ -27,6 +28,16 @@ record OrderRemarks(PlanRequest request, int count) {
     int pending = request.counts().pending();
     String fate = request.reported().orderRefused() ? "ordered and not running" : "starting";
     return (pending == 0 ? "" : "; %d %s %s".formatted(pending, pending == 1 ? "is" : "are", fate))
-        + refusal().map("; "::concat).orElse("");
+        + refusal().map("; "::concat).orElse("")
+        + (waitsForARollout()
+            ? "; a rollout takes no order, so spare_replicas must keep room for it"
+            : "");
+  }
+
+  private boolean waitsForARollout() {
+    PlanRequest.Reported reported = request.reported();
+    return Orchestrator.ofSource(request.check().source()) != Orchestrator.KUBERNETES
+        && (reported.rollingOut() || reported.blockedBy().isPresent())
+        && count > request.counts().current() + request.counts().pending();
   }
 }

@@ -5,6 +5,7 @@ import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.Stage;
 import io.productify.optimizer.plan.safety.AssistGuard;
+import io.productify.optimizer.plan.safety.ContentionGuard;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafePlan;
 import io.productify.optimizer.plan.safety.SafePlan.ServedSteps;
@@ -44,7 +45,13 @@ public record PlanGuard(SafetyShell shell) {
             context.orderSteps());
     // The rescue engine gets the time that is left.
     PlanProblem inTime = problem.withTimeLimit(context.solverTimeLimit());
-    SafePlan safe = shell.admit(solved.proposal(), inTime, served);
+    int most =
+        load.map(expected -> expected.lesson().next().safety().contention())
+            .map(contention -> contention.most(context.now().getEpochSecond()))
+            .orElse(Integer.MAX_VALUE);
+    SafePlan safe =
+        new ContentionGuard(most, context.parameters().typedRamp().maxDown())
+            .apply(shell.admit(solved.proposal(), inTime, served), problem.fleet(), served);
     return new Guarded(
         problem,
         served,

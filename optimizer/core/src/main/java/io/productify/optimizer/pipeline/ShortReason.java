@@ -57,7 +57,8 @@ public final class ShortReason {
 
   public static String of(Decision decision) {
     ShortReason reason = new ShortReason(decision);
-    Named named = reason.refusal().or(reason::incident).orElseGet(reason::cause);
+    Named named =
+        reason.refusal().or(reason::contention).or(reason::incident).orElseGet(reason::cause);
     String action = named.cause.action();
     return fitted(
             reason.change() + ": " + named.text.replaceAll("\\breplica(?=s?\\b)", reason.replica),
@@ -110,7 +111,7 @@ public final class ShortReason {
   }
 
   private Optional<Incident> harm() {
-    return decision.load().flatMap(load -> load.lesson().remarks().incident());
+    return decision.incident();
   }
 
   private Optional<Named> refusal() {
@@ -121,11 +122,26 @@ public final class ShortReason {
         .map(text -> named(Cause.BLOCKED, symptom + text));
   }
 
+  private Optional<Named> contention() {
+    return decision.plan().corrections().stream()
+        .filter(one -> one.kind() == Correction.Kind.CONTENTION && count <= running)
+        .map(any -> named(Cause.CONTENTION))
+        .findAny();
+  }
+
   /** A harm comes before whatever has set the count. */
   private Optional<Named> incident() {
     return harm()
         .filter(any -> decision.plan().plan().isPresent())
-        .map(harm -> named(harm.inVain() ? Cause.NO_RELIEF : remedy(), harm.symptom()));
+        .map(
+            harm ->
+                named(
+                    switch (harm.outlook()) {
+                      case OPEN -> remedy();
+                      case INEFFECTIVE -> Cause.NO_RELIEF;
+                      case RETRY_STORM -> Cause.RETRY_STORM;
+                    },
+                    harm.symptom()));
   }
 
   private Cause remedy() {

@@ -4,6 +4,7 @@ import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.ExpectedLoad;
 import io.productify.optimizer.plan.engine.PlanPrice;
 import io.productify.optimizer.plan.engine.PlanProblem;
+import io.productify.optimizer.plan.learning.Incident;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
@@ -38,6 +39,15 @@ enum DecisionGauge {
               .capacity()
               .flatMap(now -> now.drop().map(drop -> now.requestsPerSecond() / drop.before()))
               .orElse(Double.NaN)),
+  RETRY_STORM(
+      "1 while retries seem to keep the highest count overloaded",
+      decision ->
+          decision
+                  .incident()
+                  .filter(one -> one.outlook() == Incident.Outlook.RETRY_STORM)
+                  .isPresent()
+              ? 1
+              : 0),
   DRIFT_SCORE(
       "growth of the forecast error since the fit: 0.5 is twice the error",
       load(view -> view.health().driftScore().orElse(Double.NaN)));

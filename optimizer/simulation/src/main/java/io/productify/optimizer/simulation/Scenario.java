@@ -284,15 +284,19 @@ public final class Scenario {
     return takeOver(new Run(simulation, earlier, installation));
   }
 
+  /** Returns the options of each request for a plan. */
+  PlanRequest.Options options() {
+    return new PlanRequest.Options(
+        queueSetup().isPresent() ? STEP_SECONDS : PLAN_SECONDS,
+        Optional.of("hybrid").filter(any -> hybrid),
+        policy);
+  }
+
   /** Goes on with a run under the present policy. */
   public Run takeOver(Run before) {
     Simulation simulation = before.simulation();
     Installation installation = before.installation();
-    PlanRequest.Options options =
-        new PlanRequest.Options(
-            queueSetup().isPresent() ? STEP_SECONDS : PLAN_SECONDS,
-            Optional.of("hybrid").filter(any -> hybrid),
-            policy);
+    PlanRequest.Options options = options();
     if (assistedTarget.isPresent()) {
       Autoscaler hpa = new AssistedHpa(installation, options, limits, assistedTarget.getAsDouble());
       return new Run(simulation, agent(hpa), installation);

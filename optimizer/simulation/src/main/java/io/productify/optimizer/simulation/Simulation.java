@@ -39,7 +39,8 @@ public final class Simulation {
   /** Plays the next step under an agent. */
   public Step step(Agent agent) {
     long begin = now;
-    cluster.lose(service.vitals().died());
+    int died = service.vitals().died();
+    cluster.lose(died);
     cluster.advanceTo(begin, stepSeconds);
     Snapshot snapshot = service.snapshot(begin, cluster.ready(), cluster.desired());
     installation.ifPresent(parts -> parts.advanceTo(snapshot, stepSeconds));
@@ -50,7 +51,7 @@ public final class Simulation {
     now += stepSeconds;
     installation
         .flatMap(parts -> parts.scrapes().cpu())
-        .ifPresent(cpu -> cpu.count(service.cpu(), cluster.starting(), now));
+        .ifPresent(cpu -> cpu.count(service.cpu(), cluster.starting(), died > 0, now));
     return new Step(
         begin,
         stepSeconds,

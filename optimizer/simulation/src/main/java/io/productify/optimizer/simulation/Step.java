@@ -35,6 +35,7 @@ public record Step(
         .map(load -> load.lesson().next())
         .map(
             learned ->
-                learned.capacity().trialReplicas(0) > 0 || learned.pool().full().replicas() > 0);
+                learned.capacity().trialReplicas(0) > 0
+                    || learned.pool().full().test().replicas() > 0);
   }
 }

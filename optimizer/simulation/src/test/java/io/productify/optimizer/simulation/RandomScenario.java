@@ -138,6 +138,7 @@ final class RandomScenario {
           FAILOVER ->
           1;
       case RESIZE -> random.nextDouble(0.5, 2);
+      case CONTENTION -> random.nextInt(4, 15);
       case BUSY_LOOP -> random.nextDouble(2);
     };
   }

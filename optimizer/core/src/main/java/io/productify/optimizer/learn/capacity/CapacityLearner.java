@@ -55,6 +55,9 @@ public final class CapacityLearner {
   /** Whether many requests of the newest sample failed, and no more were answered than before. */
   private boolean failing;
 
+  /** Whether most requests of that sample failed, at replicas that were full. */
+  private boolean collapsed;
+
   /** Whether that sample had many requests without work. */
   private boolean free;
 
@@ -69,6 +72,9 @@ public final class CapacityLearner {
   /** The healthy window that this request has completed. */
   private Optional<Sample> served = Optional.empty();
 
+  /** The round of a scale-up test that this request has ended. */
+  private Trial concluded = Trial.NONE;
+
   public CapacityLearner copy() {
     CapacityLearner copy = new CapacityLearner();
     copy.model = model;
@@ -81,6 +87,7 @@ public final class CapacityLearner {
     copy.window = window;
     copy.limited = limited;
     copy.failing = failing;
+    copy.collapsed = collapsed;
     copy.free = free;
     copy.room = room;
     copy.latencySeconds = latencySeconds;
@@ -203,6 +210,8 @@ public final class CapacityLearner {
     failing =
         model.knee(conditions.objective()).excess(sample) > Unloaded.OUTAGE
             && (1 - sample.failedShare()) * sample.load() < ProvenRate.SAME_RATE * model.lastLoad();
+    collapsed =
+        Trial.mostFail(sample.failedShare()) && fullness(sample, conditions) != Fullness.ROOM;
     double shedShare = counted.refused() > 0 ? sample.refused() / counted.refused() : 0;
     if (!shortage.isOpen() && verdict.showsASharedLimit(sample, conditions.measured())) {
       window = Sample.NONE;
@@ -228,17 +237,42 @@ public final class CapacityLearner {
     probe = probe.ended(epochSecond);
   }
 
-  /** Learns that replicas die above a rate, which is too dear to try twice. */
-  public void servesAtMost(double rate) {
-    if (model.hasBegun() && rate > 0 && rate < model.provenRate().capacity(model.seconds())) {
-      model = model.lowered(rate);
+  /** Drops the verdict of a round that made it worse, once a count in between may be tried. */
+  public void follow(Contention contention, long epochSecond) {
+    Trial allowed = contention.trial();
+    if (allowed.isOpen()
+        && contention.hold().holds(epochSecond)
+        && verdict.backoff().sinceEpochSecond() <= allowed.before().epochSecond()) {
+      voidVerdict(epochSecond);
     }
+  }
+
+  /**
+   * Proves the rate of spikes that recur, which the means of a window or a history hide.
+   *
+   * @param spike the load of their highest minute
+   * @param around the mean load of the time in which it was served well
+   * @param replicas those that served it
+   */
+  public void proveSpikes(double spike, double around, double replicas, Conditions conditions) {
+    if (spike > (1 + ProvenRate.MARGIN) * around
+        && around / replicas <= (1 + ProvenRate.MARGIN) * model.trusted()
+        && seeing(conditions).seesOverload()
+        && !model.isCapped()) {
+      model = model.proving(Math.min(spike / replicas, conditions.objective().ceiling()));
+    }
+  }
+
+  /** Returns the healthy window that this request has completed. */
+  public Optional<Sample> served() {
+    return served;
   }
 
   /** Ends what the last sample has shown, because an interval has had no request. */
   public void observeNoRequest() {
     limited = 0;
     failing = false;
+    collapsed = false;
     free = false;
     room = false;
   }
@@ -423,6 +457,7 @@ public final class CapacityLearner {
     Conclusion.Drawn drawn = conclusion.draw(verdict);
 
     model = conclusion.learned().following(conditions);
+    concluded = shortage.trial();
     shortage = Shortage.NONE;
     window = Sample.NONE;
     verdict = drawn.verdict();
@@ -541,14 +576,21 @@ public final class CapacityLearner {
         : 0;
   }
 
+  /** Returns the round that this request has ended; else {@link Trial#NONE}. */
+  public Trial concluded() {
+    return concluded;
+  }
+
   /** Returns the requests that the open trial answers. */
   public Sample triedHarm() {
     return shortage.harm();
   }
 
-  /** Returns the share of a safe rate that plans use after a harm. The rest is a margin already. */
-  public double usedShare() {
-    return model.hasBegun() ? model.usedShare() : 1;
+  /** Returns the share of a safe rate that a capacity uses after a harm. The rest is a margin. */
+  public double usedShare(double planned) {
+    return model.hasBegun()
+        ? Math.min(1, model.usedShare() * Math.max(1, planned / model.capacity()))
+        : 1;
   }
 
   /** Returns the rate that a replica is known to serve well, at the usual work of a request. */
@@ -592,6 +634,11 @@ public final class CapacityLearner {
         && verdict.relief().replicas() > verdict.harm().replicas()
         && (verdict.relief().badShare(objective) > objective.allowed()
             || model.knee(objective).queues(verdict.relief()));
+  }
+
+  /** Tells whether most of the newest requests failed, at replicas that were full. */
+  public boolean hasCollapsed() {
+    return collapsed;
   }
 
   /** Tells whether retries, or requests without work, may inflate the newest load. */

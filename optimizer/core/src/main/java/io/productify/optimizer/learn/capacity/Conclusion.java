@@ -63,12 +63,20 @@ final class Conclusion {
     boolean lacked =
         hasHelpedOnce()
             || (!hasRoom(expired ? relief : harm)
-                && ended.trial().result() != Trial.Result.IN_VAIN);
+                && ended.trial().result() != Trial.Result.IN_VAIN
+                && !ended.trial().madeItWorse());
     if (harm.requests() == 0 || relief.requests() == 0) {
       return new Drawn(
           before.followedBy(Sample.NONE, ended.newest(), known + found, Verdict.FIRST_HOLD_SECONDS),
           known + found,
           Causes.NONE);
+    }
+    if (ended.trial().madeItWorse()) {
+      // Such errors are not the usual ones, so the baseline learns nothing.
+      return new Drawn(
+          before.followedBy(harm, relief, limiter(), Verdict.FIRST_HOLD_SECONDS),
+          known + found,
+          causes(lacked, Math.max(0, knee.excess(harm)), false));
     }
     if (expired) {
       return new Drawn(afterTheDeadline(before, lacked), known + found, causes(lacked, 0, false));

@@ -130,6 +130,14 @@ record LearnedReplica(
     return rate > proven() ? with(provenRate.with(limit().and(limitAt(rate, rate)))) : this;
   }
 
+  /** Adds a rate that was served well, unless a lower one has lately done harm. */
+  LearnedReplica proving(double rate) {
+    ProvenRate next = provenRate.proving(rate, seconds(), now());
+    return limit().backoff().holds(now()) && rate >= limit().rate()
+        ? this
+        : with(next.withCapacity(next.capacity(seconds()), seconds()));
+  }
+
   LearnedReplica lowered(double rate) {
     return with(provenRate.lowered(rate, seconds(), now()));
   }
@@ -150,13 +158,15 @@ record LearnedReplica(
 
   /**
    * Returns the capacity that the resources give without a proof; 0 if they give none. That of an
-   * exported limit stays within one step of the proven rate, because a faster release may uncover
-   * another limit.
+   * exported limit stays below a cap, and within one step of the proven rate, because a faster
+   * release may uncover another limit.
    */
   double measuredCapacity(Conditions conditions) {
     double exported =
         bottleneck.ruledOut() && isNearAResource(conditions)
-            ? Math.min(conditions.measured().targetCapacity(), trusted() / Slowness.LIGHT_LOAD)
+            ? Math.min(
+                Math.min(conditions.measured().targetCapacity(), cap.lifted(now())),
+                trusted() / Slowness.LIGHT_LOAD)
             : 0;
     return Math.max(statedCapacity(conditions), exported);
   }

@@ -18,13 +18,7 @@ record Shortage(
     Trial trial, Sample first, Sample harm, Sample relief, Sample relieved, Losses losses) {
 
   static final Shortage NONE =
-      new Shortage(
-          new Trial(new Trial.Reading(0, 0, 0, 1), 0),
-          Sample.NONE,
-          Sample.NONE,
-          Sample.NONE,
-          Sample.NONE,
-          Losses.NONE);
+      new Shortage(Trial.NONE, Sample.NONE, Sample.NONE, Sample.NONE, Sample.NONE, Losses.NONE);
 
   /**
    * A round gives each replica this share of the rate that filled it, so next to no request waits.
@@ -200,7 +194,9 @@ record Shortage(
               && sample.endEpochSecond() - trial.before().epochSecond() > conditions.coldSeconds();
       return ended(passed ? Trial.Result.PASSED : Trial.Result.HELPED, pooled);
     }
-    if (sample.replicas() > trial.from() && new Knee(harm, knee.objective()).failsFarMore(sample)) {
+    if (sample.replicas() > trial.from()
+        && new Knee(harm, knee.objective()).failsFarMore(sample)
+        && !hasLostThroughput(sample, turnover, knee)) {
       return round(sample, relieved, knee, conditions);
     }
     Trial next = trial.waiting(sample.endEpochSecond());
@@ -225,7 +221,7 @@ record Shortage(
             : better ? harm : harm.atMost(POOLED_SAMPLES * sample.requests()).plus(sample);
     int to = replicasFor(whole, relieved.requests() > 0, knee, conditions);
     return new Shortage(
-        next.since(reading(whole, whole, 1, knee)).raisedTo(worse ? to : 0),
+        next.since(reading(whole, whole, 1, knee)).raisedTo(worse || !hasRoom() ? to : 0),
         first,
         whole,
         pooled,
@@ -251,6 +247,9 @@ record Shortage(
     boolean settled =
         sample.endEpochSecond() - trial.completeEpochSecond() > Conditions.SETTLING_SECONDS
             && !falls;
+    if (settled && !knee.queues(sample) && hasLostThroughput(sample, turnover, knee)) {
+      return ended(Trial.Result.WORSE, sample);
+    }
     if (settled
         && knee.breaksPromise(sample)
         && new Knee(relief, knee.objective()).failsFarMore(sample)) {
@@ -276,12 +275,31 @@ record Shortage(
             reading(pooled, harm, remainder(pooled, knee), knee),
             lasts ? Conditions.SETTLING_SECONDS : patience,
             patience);
+    // Timeouts come in waves, so requests that wait are judged only by the whole round.
+    if (next.isIneffective() && hasLostThroughput(pooled, turnover, knee)) {
+      return ended(Trial.Result.WORSE, pooled);
+    }
     if (next.isIneffective() && lasts && isOvertaken(pooled)) {
       return round(sample, relieved, knee, conditions);
     }
     return next.hasHelped() && lasts
         ? round(sample, harm, knee, conditions)
         : new Shortage(next, first, harm, pooled, relieved, losses);
+  }
+
+  /**
+   * Tells whether fewer requests get a good response than before this round, although no fewer
+   * come. While requests wait, cold replicas explain that. So does a collapse under retries, in
+   * which most requests fail.
+   */
+  private boolean hasLostThroughput(Sample now, Turnover turnover, Knee knee) {
+    boolean slower = knee.queues(now) && now.responseSeconds() > harm.responseSeconds();
+    double good =
+        (1 - now.failedShare()) * (slower ? now.load() : Math.max(now.load(), harm.load()));
+    return trial.hasLostThroughput(new Trial.Reading(now.endEpochSecond(), now.replicas(), good, 1))
+        && !Trial.mostFail(harm.failedShare())
+        && !((knee.queues(now) || knee.queues(harm) || now.refused() > 0)
+            && (turnover.mayBeCold() || Trial.mostFail(now.failedShare())));
   }
 
   /**

@@ -3,9 +3,9 @@ package io.productify.optimizer.learn.capacity;
 import io.productify.optimizer.learn.Checkpoint;
 
 /**
- * The one experiment that answers "do more replicas help?", for errors, refusals, slow responses
- * and a backlog. They help if the symptom falls, or the throughput rises, by half of what their
- * number promises. Immutable.
+ * One round of a scale-up test, for errors, refusals, slow responses and a backlog. More replicas
+ * help if the symptom falls, or the throughput rises, by half of what their number promises. They
+ * make it worse if the throughput falls. Otherwise they change nothing. Immutable.
  *
  * @param before the reading that started it
  * @param to the count that is tried
@@ -16,10 +16,16 @@ public record Trial(
     Reading before, int to, long completeEpochSecond, long newestEpochSecond, Result result) {
 
   /** No replicas are being tried. */
-  public static final Trial NONE = new Trial(new Reading(0, 0, 0, 1), 0);
+  public static final Trial NONE = new Trial(Reading.NONE, 0);
 
   /** The time that a trial waits for its replicas. It is enough for a new node. */
   public static final int DEADLINE_SECONDS = 600;
+
+  /** Noise seldom takes the throughput below this share of what it was. */
+  private static final double WORSE_SHARE = 0.85;
+
+  /** A smaller growth of the count shows nothing beyond the noise. */
+  private static final double CLEAR_GROWTH = 1.25;
 
   /** The state of a trial. It has expired if its replicas did not come in time. */
   public enum Result {
@@ -28,6 +34,8 @@ public record Trial(
     /** The symptom has ended without the replicas. */
     PASSED,
     IN_VAIN,
+    /** The replicas have lowered the throughput. {@link Contention} removes them. */
+    WORSE,
     EXPIRED
   }
 
@@ -37,7 +45,18 @@ public record Trial(
    * @param throughput their work per second, such as good answers
    * @param symptom what more of them should lower, such as a response time
    */
-  public record Reading(long epochSecond, int replicas, double throughput, double symptom) {}
+  public record Reading(long epochSecond, int replicas, double throughput, double symptom) {
+    public static final Reading NONE = new Reading(0, 0, 0, 1);
+  }
+
+  static boolean isClearlyMore(double replicas, double than) {
+    return replicas >= CLEAR_GROWTH * than;
+  }
+
+  /** Tells whether so many requests fail that no result may remove replicas. */
+  public static boolean mostFail(double failedShare) {
+    return 2 * failedShare > 1;
+  }
 
   public Trial(Reading before, int to) {
     this(before, to, before.epochSecond, before.epochSecond, Result.OPEN);
@@ -53,6 +72,10 @@ public record Trial(
 
   public boolean hasHelped() {
     return result == Result.HELPED;
+  }
+
+  public boolean madeItWorse() {
+    return result == Result.WORSE;
   }
 
   public boolean isIneffective() {
@@ -85,6 +108,23 @@ public record Trial(
         since,
         now.epochSecond,
         next);
+  }
+
+  /**
+   * Ends a round that has not helped, if its replicas have served for long enough to show that they
+   * lower the throughput. The caller leaves out readings that cold replicas may explain.
+   */
+  public Trial unlessWorse(Reading now) {
+    return (isOpen() || result == Result.IN_VAIN)
+            && now.replicas >= to
+            && now.epochSecond - completeEpochSecond >= Conditions.SETTLING_SECONDS
+            && hasLostThroughput(now)
+        ? ended(Result.WORSE, to, now.epochSecond)
+        : this;
+  }
+
+  boolean hasLostThroughput(Reading now) {
+    return now.throughput < WORSE_SHARE * before.throughput;
   }
 
   private boolean helps(Reading now) {

@@ -321,6 +321,11 @@ public final class WorkerCapacity {
     if (trial.isOpen()) {
       judge(reading, now);
     }
+    if (trial.madeItWorse()
+        && reading.replicas() > trial.from()
+        && Math.abs(at - trial.newestEpochSecond()) < IN_VAIN_SECONDS) {
+      return;
+    }
     // The verdict was wrong if the work has fallen with the workers, as when items became slower
     // during the trial.
     boolean refuted =
@@ -354,6 +359,12 @@ public final class WorkerCapacity {
     trial =
         (reading.replicas() <= trial.from() ? trial.since(reading) : trial)
             .after(reading, 0, patienceSeconds(now));
+    if (now.counted() && window.done() >= MIN_ITEMS) {
+      // The count of the items is a Poisson count, so two standard deviations are added.
+      double most = reading.throughput() * (1 + 2 / Math.sqrt(window.done()));
+      trial =
+          trial.unlessWorse(new Trial.Reading(reading.epochSecond(), reading.replicas(), most, 1));
+    }
     if (trial.result() == Trial.Result.IN_VAIN) {
       wereAllHeld = window.waiting().ready() <= window.workers();
       trial = trial.since(reading);
@@ -407,6 +418,16 @@ public final class WorkerCapacity {
           new Trial(
               new Trial.Reading(at, trial.from(), trial.before().throughput(), 1), now.ordered());
     }
+  }
+
+  /** Returns the newest round of its scale-up test. */
+  public Trial trial() {
+    return trial;
+  }
+
+  /** Returns the newest work of full workers; without any if they have kept up since. */
+  public Trial.Reading reading(long epochSecond) {
+    return behind.seconds() > 0 ? behind.reading(epochSecond) : Trial.Reading.NONE;
   }
 
   /** Returns the items per second of a worker; 0 while nothing is known. */

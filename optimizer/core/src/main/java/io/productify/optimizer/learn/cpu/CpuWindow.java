@@ -38,6 +38,11 @@ public final class CpuWindow {
   /** A point of the history is the mean of this time. */
   private static final int BURST_SECONDS = 300;
 
+  /**
+   * A replica that is busier than this has work of its own, which more replicas would not share.
+   */
+  private static final double MAX_IMBALANCE = 2;
+
   private final MetricsWindow window;
   private final int running;
   private final double[] warm;
@@ -116,18 +121,21 @@ public final class CpuWindow {
   }
 
   /**
-   * Returns the replicas that surely shared the work. Readiness may miss a restart between two
-   * scrapes.
+   * Returns the replicas that shared the work. Readiness may miss a restart between two scrapes,
+   * and replicas that an overload has made unready still work.
    */
   private double[] sharing() {
     double[] restarts = column(Series.RESTARTS);
     double[] starting = column(Series.STARTING_REPLICAS);
+    double[] limitShares = column(Series.LIMIT_SHARE);
+    double[] unready = column(Series.UNREADY_REPLICAS);
     double[] sharing = fewest.clone();
     for (int i = 0; i < sharing.length; i++) {
       int until = i + points(LAG_SECONDS);
       double away =
           Math.min(extreme(restarts, i, until, Math::max), extreme(starting, i, until, Math::max));
       sharing[i] = measured[i] - away < fewest[i] ? Math.max(0, measured[i] - away) : fewest[i];
+      sharing[i] += unready[i] > 0 && limitShares[i] >= Resource.FULL ? unready[i] : 0;
     }
     return sharing;
   }
@@ -297,6 +305,17 @@ public final class CpuWindow {
   /** Returns the limit of a replica, cores; infinite without one. */
   public double limit() {
     return newest(column(Series.CPU_LIMIT)).orElse(Double.POSITIVE_INFINITY);
+  }
+
+  /** Returns the CPU of the busiest replica in the last minutes, as a multiple of the mean. */
+  public double imbalance() {
+    double seen = window.median(Series.IMBALANCE, Math.max(1, points(BURST_SECONDS))).orElse(1.0);
+    return Math.max(1, Math.min(MAX_IMBALANCE, seen));
+  }
+
+  /** Returns the share of a limit that the mean replica may use while the busiest is not full. */
+  public double highestShare() {
+    return Math.min(Resource.HIGHEST_UTILIZATION, Resource.FULL / imbalance());
   }
 
   /** Returns the share of its limit that the fullest container has used in the last two samples. */

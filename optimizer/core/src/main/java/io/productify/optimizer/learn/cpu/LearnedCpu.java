@@ -21,8 +21,8 @@ public record LearnedCpu(
         idleCores,
         ceilingCores,
         firstCount,
-        saturation.replicas(),
-        saturation.inVain(),
+        saturation.test().replicas(),
+        saturation.test().backoff(),
         saturation.fullCores());
   }
 

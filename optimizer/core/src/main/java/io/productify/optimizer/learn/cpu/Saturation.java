@@ -1,27 +1,29 @@
 package io.productify.optimizer.learn.cpu;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.Allowance;
 import io.productify.optimizer.learn.capacity.Backoff;
+import io.productify.optimizer.learn.capacity.ScaleUpTest;
 import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.resource.Resource;
 import java.util.Optional;
 
 /**
- * Answers replicas that are at the limit of their CPU or of another resource. The limit hides how
- * much they lack, so a {@link Trial} doubles the count, round after round. It stops when added
- * replicas add no work, as in a busy loop. Immutable.
+ * Answers replicas that are at the limit of their CPU or of another resource. A {@link ScaleUpTest}
+ * runs until added replicas add no work, as in a busy loop. Immutable.
  *
- * @param inVain the time for which the limit gets no further trial
  * @param triedCores the cores of a replica when the round began
  * @param fullCores those at which more replicas have helped last; 0 if none is known. Beside a full
  *     sidecar they are far below the limit of the whole replica
  */
-public record Saturation(Trial trial, Backoff inVain, double triedCores, double fullCores) {
+public record Saturation(ScaleUpTest test, double triedCores, double fullCores) {
 
-  public static final Saturation NONE = new Saturation(Trial.NONE, Backoff.NONE, 0, 0);
+  public static final Saturation NONE = new Saturation(ScaleUpTest.NONE, 0, 0);
 
-  private static final int GROWTH = 2;
   private static final int FIRST_HOLD_SECONDS = 3600;
+
+  /** Below this share of the limit, a saturation has passed before the new replicas came. */
+  private static final double PASSED_SHARE = 0.75;
 
   /** Replicas that would be full this factor above or below the known cores have another limit. */
   private static final double OTHER_LIMIT = 1.1;
@@ -30,10 +32,9 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
    * The replicas beside their CPU.
    *
    * @param work what more replicas should raise: the cores in use, or the good answers per second
-   * @param most the highest count that the limits allow
    * @param patienceSeconds time in which new replicas must help
    */
-  public record Situation(double work, int running, int most, int patienceSeconds) {}
+  public record Situation(double work, Allowance allowed, int patienceSeconds) {}
 
   /**
    * The newest use of a resource.
@@ -53,6 +54,11 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
           cpu.warmCores().orElse(0));
     }
 
+    /** Returns it as a reading of some work. */
+    public Trial.Reading reading(double work) {
+      return new Trial.Reading(epochSecond, replicas, work, share);
+    }
+
     boolean isFull() {
       return share >= Resource.FULL;
     }
@@ -65,41 +71,44 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
 
   /** Returns the state after the newest use. */
   public Saturation after(Look use, Situation now) {
-    long at = use.epochSecond;
     if (use.replicas == 0) {
-      return trial.isOpen() && trial.isOverdue(at, now.patienceSeconds) ? with(Trial.NONE) : this;
+      boolean overdue =
+          test.isOpen() && test.trial().isOverdue(use.epochSecond, now.patienceSeconds);
+      return overdue ? with(test.with(Trial.NONE)) : this;
     }
-    Trial.Reading reading = new Trial.Reading(at, use.replicas, now.work, use.share);
-    Saturation judged = trial.isOpen() ? judged(use, reading, now) : unlearned(use);
-    int to = Math.min(now.most, GROWTH * now.running);
+    Saturation judged = test.isOpen() ? judged(use, now) : unlearned(use);
     // Until the rates show all running replicas, these may be enough.
-    boolean begins =
-        use.isFull()
-            && !judged.trial.isOpen()
-            && !judged.inVain.holds(at)
-            && use.replicas >= now.running
-            && to > now.running;
-    return begins
-        ? new Saturation(
-            new Trial(reading, to), judged.inVain, use.cores / use.share, judged.fullCores)
-        : judged;
+    ScaleUpTest next =
+        use.isFull() && use.replicas >= now.allowed.running()
+            ? judged.test.begun(use.reading(now.work), now.allowed)
+            : judged.test;
+    return next.equals(judged.test)
+        ? judged
+        : new Saturation(next, use.cores / use.share, judged.fullCores);
   }
 
-  private Saturation judged(Look use, Trial.Reading reading, Situation now) {
+  /** Cold replicas may be full and slow, so only the end of a round shows that it made it worse. */
+  private Saturation judged(Look use, Situation now) {
+    Trial trial = test.trial();
     boolean passed =
-        reading.replicas() <= trial.from()
-            && now.running <= trial.from()
-            && use.share < (1 + 1.0 / GROWTH) / 2;
+        Math.max(use.replicas, now.allowed.running()) <= trial.from() && use.share < PASSED_SHARE;
+    Trial.Reading reading = use.reading(now.work);
     Trial next = passed ? Trial.NONE : trial.after(reading, 0, now.patienceSeconds);
     if (next.hasHelped()) {
-      return new Saturation(next, Backoff.NONE, 0, triedCores);
+      return new Saturation(test.with(next).resumed(), 0, triedCores);
     }
-    return next.result() == Trial.Result.IN_VAIN && use.isFull()
-        ? new Saturation(next, inVain.repeated(reading.epochSecond(), FIRST_HOLD_SECONDS), 0, 0)
-        : with(next);
+    if (next.result() != Trial.Result.IN_VAIN || !use.isFull()) {
+      return with(test.with(next));
+    }
+    Trial ended = next.unlessWorse(reading);
+    Backoff backoff =
+        ended.madeItWorse()
+            ? test.backoff()
+            : test.backoff().repeated(use.epochSecond, FIRST_HOLD_SECONDS);
+    return new Saturation(new ScaleUpTest(ended, backoff), 0, 0);
   }
 
-  /** A verdict ends with the state in which it was found, and so does a known limit. */
+  /** A backoff ends with the saturation in which it began, and a known limit with its size. */
   private Saturation unlearned(Look use) {
     double full = use.share > 0 ? use.cores / use.share : Double.POSITIVE_INFINITY;
     boolean other =
@@ -107,26 +116,13 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
             && 2 * use.cores > fullCores
             && Math.max(full / fullCores, fullCores / full) > OTHER_LIMIT;
     return new Saturation(
-        Trial.NONE,
-        use.share < Ceiling.LIMIT_SHARE ? Backoff.NONE : inVain,
+        use.share < Ceiling.LIMIT_SHARE ? ScaleUpTest.NONE : test.with(Trial.NONE),
         0,
         other ? (Double.isFinite(full) ? full : 0) : fullCores);
   }
 
-  /** Full replicas that die leave the others fuller, so their round doubles once more at once. */
-  public Saturation afterADeath(int most) {
-    return trial.isOpen()
-        ? with(trial.raisedTo(Math.min(most, GROWTH * GROWTH * trial.from())))
-        : this;
-  }
-
-  private Saturation with(Trial next) {
-    return new Saturation(next, inVain, triedCores, fullCores);
-  }
-
-  /** Returns the count that is tried; 0 without a trial. */
-  public int replicas() {
-    return trial.isOpen() ? trial.to() : 0;
+  public Saturation with(ScaleUpTest next) {
+    return new Saturation(next, triedCores, fullCores);
   }
 
   /** Returns the cores at which a replica is full; infinite if that is not known. */
@@ -136,15 +132,15 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
 
   /** Tells whether the replicas are full, and more of them may help. */
   public boolean hidesLoad(Look use) {
-    return use.isFull() && !inVain.holds(use.epochSecond);
+    return use.isFull() && !test.isPaused(use.epochSecond);
   }
 
   /** Says what is done about full replicas; empty if they are not. */
   public Optional<String> remark(Look use) {
-    if (trial.isOpen()) {
+    if (test.isOpen()) {
       return Optional.of(
           "warm replicas have reached their %s: trying whether %d replicas help"
-              .formatted(use.limit(), trial.to()));
+              .formatted(use.limit(), test.replicas()));
     }
     return Optional.of(
             (hidesLoad(use)
@@ -156,8 +152,7 @@ public record Saturation(Trial trial, Backoff inVain, double triedCores, double 
 
   public Saturation exchange(Checkpoint state) {
     return new Saturation(
-        trial.exchange(state.part("trial")),
-        inVain.exchange(state.part("in_vain")),
+        test.exchange(state),
         state.number("tried_cores", triedCores),
         state.number("full_cores", fullCores));
   }

@@ -1,6 +1,7 @@
 package io.productify.optimizer.learn.outcomes;
 
 import io.productify.optimizer.learn.capacity.Sample;
+import io.productify.optimizer.learn.capacity.Trial;
 
 /**
  * The requests between two plans. Rates are per second.
@@ -62,6 +63,11 @@ public record Interval(
         refusedShare,
         slowShare,
         responseSeconds > 0 ? responseSeconds : usualSeconds);
+  }
+
+  /** Returns its good responses as the reading of a scale-up test. */
+  public Trial.Reading reading() {
+    return new Trial.Reading(endEpochSecond, Math.max(fewest, most), requests - bad, 1);
   }
 
   public Interval withRefused(double rate) {

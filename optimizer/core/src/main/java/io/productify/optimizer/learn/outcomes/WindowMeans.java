@@ -18,6 +18,9 @@ public record WindowMeans(MetricsWindow window) {
    */
   private static final double IMPOSSIBLE = 20;
 
+  /** A peak recurs if each half hour of this time has it. */
+  private static final int RECURRING_SECONDS = 5400;
+
   private static final int MANY_REQUESTS = 20;
   private static final int PEAK_SECONDS = 120;
   private static final int RECENT_SECONDS = 1800;
@@ -32,13 +35,31 @@ public record WindowMeans(MetricsWindow window) {
 
   /** Returns the highest load of two minutes in the last half hour; 0 if none is known. */
   public double peak() {
+    return peak(PEAK_SECONDS, RECENT_SECONDS, 0);
+  }
+
+  /**
+   * Returns the highest mean load of some seconds; 0 if none is known.
+   *
+   * @param spanSeconds the time in which it is looked for
+   * @param agoSeconds the end of that time
+   */
+  public double peak(int seconds, int spanSeconds, int agoSeconds) {
     double[] rates = MetricsWindow.filled(window.column(Series.REQUEST_RATE).orElseThrow());
     int step = window.grid().stepSeconds();
-    int points = Math.max(1, PEAK_SECONDS / step);
-    return IntStream.rangeClosed(
-            Math.max(points, rates.length - RECENT_SECONDS / step), rates.length)
+    int points = Math.max(1, seconds / step);
+    int last = rates.length - agoSeconds / step;
+    return IntStream.rangeClosed(Math.max(points, last - spanSeconds / step), last)
         .mapToDouble(end -> StatUtils.mean(rates, end - points, points))
         .max()
+        .orElse(0);
+  }
+
+  /** Returns the mean load of some seconds that each of the last three half hours has reached. */
+  public double recurringPeak(int seconds) {
+    return IntStream.range(0, RECURRING_SECONDS / RECENT_SECONDS)
+        .mapToDouble(earlier -> peak(seconds, RECENT_SECONDS, earlier * RECENT_SECONDS))
+        .min()
         .orElse(0);
   }
 

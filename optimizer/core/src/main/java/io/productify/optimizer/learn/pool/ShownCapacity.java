@@ -5,6 +5,7 @@ import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,9 +23,11 @@ import org.apache.commons.math3.stat.descriptive.rank.Median;
  * @param usual the work that they had before the first plan, unless they were full at it
  * @param seconds the mean response time that is planned with; 0 until one is known
  * @param bounded whether the peaks have filled the pool, so that no typed capacity may exceed them
+ * @param slowEpochSecond when responses were last about as slow as at the slowest peak
  */
-public record ShownCapacity(List<Served> peaks, Served usual, double seconds, boolean bounded) {
-  public static final ShownCapacity NONE = new ShownCapacity(List.of(), Served.NONE, 0, false);
+public record ShownCapacity(
+    List<Served> peaks, Served usual, double seconds, boolean bounded, long slowEpochSecond) {
+  public static final ShownCapacity NONE = new ShownCapacity(List.of(), Served.NONE, 0, false, 0);
 
   /** The length of a point of the history. Longer means would hide the peaks. */
   public static final int STEP_SECONDS = 60;
@@ -85,7 +88,8 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
         List.of(new Served(peak, peak * seconds)),
         new Served(usual, usual * seconds),
         seconds,
-        false);
+        false,
+        0);
   }
 
   /**
@@ -166,7 +170,7 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
         peaks.stream()
             .filter(known -> known.rate() > peak.rate() || known.workers() > peak.workers());
     return new ShownCapacity(
-        Stream.concat(others, Stream.of(peak)).toList(), usual, seconds, bounded);
+        Stream.concat(others, Stream.of(peak)).toList(), usual, seconds, bounded, slowEpochSecond);
   }
 
   private static boolean covers(Served one, Served other) {
@@ -188,14 +192,34 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
   }
 
   public ShownCapacity withUsual(Served work) {
-    return new ShownCapacity(peaks, work, seconds, bounded);
+    return new ShownCapacity(peaks, work, seconds, bounded, slowEpochSecond);
   }
 
   /** Returns it for another response time. Timed and untimed work cannot be compared. */
   public ShownCapacity at(double otherSeconds) {
     return seconds == UNTIMED_SECONDS && otherSeconds != seconds
         ? NONE.at(otherSeconds)
-        : new ShownCapacity(peaks, usual, otherSeconds, bounded);
+        : new ShownCapacity(peaks, usual, otherSeconds, bounded, slowEpochSecond);
+  }
+
+  /**
+   * Forgets the peaks of a stall once responses have been far faster for a day. Their many workers
+   * have only waited, so they say nothing of requests that take longer because of their work.
+   */
+  public ShownCapacity aged(long epochSecond) {
+    double highest = peaks.stream().mapToDouble(Served::rate).max().orElse(0);
+    List<Served> kept =
+        peaks.stream()
+            .filter(
+                peak ->
+                    peak.rate() == highest
+                        || peak.workers() <= Slowness.FACTOR * seconds * peak.rate())
+            .toList();
+    boolean waits = kept.size() < peaks.size() && slowEpochSecond > 0;
+    if (waits && Math.abs(epochSecond - slowEpochSecond) < Duration.ofDays(1).toSeconds()) {
+      return this;
+    }
+    return new ShownCapacity(waits ? kept : peaks, usual, seconds, bounded, epochSecond);
   }
 
   /** Forgets the work that does not fit into a pool of some workers, or leaves it no room. */
@@ -206,13 +230,14 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
             .toList(),
         new Served(usual.rate(), Math.min(usual.workers(), shareOf(pool) * pool)),
         seconds,
-        bounded);
+        bounded,
+        slowEpochSecond);
   }
 
   /** Learns from replicas that were full at some work. */
   public ShownCapacity fullAt(Served work) {
     ShownCapacity cut = within(work.workers());
-    return new ShownCapacity(cut.peaks, cut.usual, seconds, true);
+    return new ShownCapacity(cut.peaks, cut.usual, seconds, true, slowEpochSecond);
   }
 
   /** Leaves room below the highest peak, because that may have hidden requests. */
@@ -284,6 +309,7 @@ public record ShownCapacity(List<Served> peaks, Served usual, double seconds, bo
             .toList(),
         usual.exchange(state.part("usual")),
         state.number("seconds", seconds),
-        state.flag("bounded", bounded));
+        state.flag("bounded", bounded),
+        state.whole("slow_at", slowEpochSecond));
   }
 }

@@ -17,6 +17,8 @@ public record Replica(
     /** It is not ready yet, or is still cold, so its use may be that of its start. */
     STARTING,
     SERVING,
+    /** It has served, and fails its readiness probe. */
+    UNREADY,
     /** It runs, and gets no new requests. */
     DRAINING,
     /** It has ended or has never run, although some series still has it. */
@@ -46,6 +48,11 @@ public record Replica(
 
   boolean serves() {
     return state == State.SERVING;
+  }
+
+  /** The counter of one that has ended may rest for minutes. */
+  boolean works() {
+    return serves() && use() > 0;
   }
 
   /** Tells whether the caller counts it, or soon will. */

@@ -60,6 +60,14 @@ public record ReplicaSeries(
     Replica newest() {
       return points.get(points.size() - 1);
     }
+
+    /** Tells whether it fails its readiness probe at a point, or has just stopped in its place. */
+    boolean isUnready(int point) {
+      Replica now = points.get(point);
+      boolean stopped = point > 0 && points.get(point - 1).serves() && !now.serves();
+      return now.state() == Replica.State.UNREADY
+          || (stopped && series.ready[point] >= 0 && !(series.deleted[point] > 0));
+    }
   }
 
   /**
@@ -110,8 +118,11 @@ public record ReplicaSeries(
   }
 
   private Replica.State state(int point, boolean young, boolean tellsReadiness) {
-    if (deleted[point] > 0 || (ready[point] == 0 && !young)) {
+    if (deleted[point] > 0) {
       return Replica.State.DRAINING;
+    }
+    if (ready[point] == 0 && !young) {
+      return Replica.State.UNREADY;
     }
     if (young) {
       return Replica.State.STARTING;

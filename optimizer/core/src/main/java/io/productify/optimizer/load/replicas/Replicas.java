@@ -36,9 +36,8 @@ record Replicas(List<Replica> all) {
             .toList());
   }
 
-  /** Returns the replicas that serve. The counter of one that has ended may rest for minutes. */
   List<Replica> working() {
-    return all.stream().filter(one -> one.serves() && one.use() > 0).toList();
+    return all.stream().filter(Replica::works).toList();
   }
 
   /**

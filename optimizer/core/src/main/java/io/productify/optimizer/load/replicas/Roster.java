@@ -5,6 +5,7 @@ import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.replicas.ReplicaSeries.Age;
 import io.productify.optimizer.load.replicas.ReplicaSeries.Life;
 import io.productify.optimizer.load.source.LabelMatcher;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ public final class Roster {
   private Optional<LabelMatcher> own = Optional.empty();
   private Optional<String> doubt = Optional.empty();
   private Set<String> staying = Set.of();
+  private Imbalance imbalance = Imbalance.NONE;
   private long countedEpochSecond = Long.MIN_VALUE;
 
   /** Takes the count of the caller, before the window that ends at this time is read. */
@@ -74,6 +76,11 @@ public final class Roster {
               (series, value) ->
                   columns.computeIfAbsent(series, any -> grid.missing())[point] = value);
     }
+    if (!isPast(grid) && !ours.isEmpty()) {
+      imbalance = imbalance.after(ours, grid);
+      Arrays.fill(
+          columns.computeIfAbsent(Series.IMBALANCE, any -> grid.missing()), imbalance.busiest());
+    }
     return columns;
   }
 
@@ -89,6 +96,8 @@ public final class Roster {
             .filter(column -> column[point] > 0)
             .count();
     values.put(Series.RESTARTS, restarts == 0 ? Double.NaN : (double) restarts);
+    long unready = lives.stream().filter(one -> one.isUnready(point)).count();
+    values.put(Series.UNREADY_REPLICAS, unready == 0 ? Double.NaN : (double) unready);
     return values;
   }
 

@@ -140,7 +140,7 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
                             read,
                             resources)
                         .lesson()
-                        .holdingAVanishedLoad(context, fleet, load, times.capacity()));
+                        .withFloorsOfTheLoad(context, fleet, load, times.capacity()));
   }
 
   private boolean recalls() {

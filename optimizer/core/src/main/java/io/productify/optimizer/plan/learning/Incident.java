@@ -11,9 +11,23 @@ import java.util.function.Supplier;
  * A harm that the plan answers.
  *
  * @param symptom with its figures, for the person on call
- * @param inVain whether more replicas were tried, and did not help
  */
-public record Incident(String symptom, boolean inVain) {
+public record Incident(String symptom, Outlook outlook) {
+
+  /** What more replicas can do about it. */
+  public enum Outlook {
+    /** They may help. */
+    OPEN,
+    /** They were tried, and did not help. */
+    INEFFECTIVE,
+    /** Retries keep even the highest count overloaded. */
+    RETRY_STORM
+  }
+
+  private Incident(String symptom, boolean ineffective) {
+    this(symptom, ineffective ? Outlook.INEFFECTIVE : Outlook.OPEN);
+  }
+
   static Optional<Incident> of(Optional<Plan.Note> note, Supplier<String> symptom) {
     return note.map(known -> new Incident(symptom.get(), known.kind() == Plan.Note.Kind.NO_RELIEF));
   }
@@ -30,7 +44,7 @@ public record Incident(String symptom, boolean inVain) {
                     "replicas have reached their "
                         + use.limit()
                         + (use.resource().equals(Resource.CPU) ? " of " + cpuLimit : ""),
-                    !saturation.trial().isOpen() && !saturation.hidesLoad(use)));
+                    !saturation.test().isOpen() && !saturation.hidesLoad(use)));
   }
 
   /** Formats the limit of a replica's CPU. */

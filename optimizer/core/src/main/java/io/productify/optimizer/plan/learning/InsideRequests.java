@@ -82,7 +82,7 @@ record InsideRequests(CountedRequests counted) implements LoadKind {
                             counted.learned(),
                             new PoolLearning.Read(reading, outcomes, times, history, series))
                         .lesson()
-                        .holdingAVanishedLoad(context, fleet, load, times.capacity()));
+                        .withFloorsOfTheLoad(context, fleet, load, times.capacity()));
   }
 
   /** It is read once. A later history has the room that plans have left, and would ask for more. */

@@ -2,6 +2,7 @@ package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
+import io.productify.optimizer.learn.capacity.Contention;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
 import io.productify.optimizer.learn.latency.UsualHours;
@@ -205,6 +206,8 @@ public record Learned(
         rollback().revision(),
         vanished().vanished(),
         safety.deaths().revision(),
+        safety.contention().hold(),
+        safety.contention().trial().to(),
         pool.revision(),
         cpu.revision(),
         demands.revision());
@@ -215,6 +218,9 @@ public record Learned(
     vanished().save(document.part("safety"));
     if (safety.deaths().survived() > 0 || safety.deaths().diedEpochSecond() > 0) {
       safety.deaths().exchange(document.part("safety.deaths"));
+    }
+    if (safety.contention().hold().seconds() > 0) {
+      safety.contention().exchange(document.part("safety.contention"));
     }
     if (!pool.equals(NONE.pool)) {
       pool.exchange(document.part("pool"));
@@ -262,7 +268,9 @@ public record Learned(
             Rollback.NONE.exchange(document.part("safety")).keeping(rollback()),
             vanished().load(document.part("safety")),
             safety.deaths().exchange(document.part("safety.deaths")),
-            safety.memory()),
+            safety.memory(),
+            Contention.NONE.exchange(document.part("safety.contention")),
+            safety.established()),
         slowResponses,
         NONE.cpu.exchange(document.part("cpu")),
         NONE.pool.exchange(document.part("pool")),

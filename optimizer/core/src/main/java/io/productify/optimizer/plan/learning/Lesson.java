@@ -4,11 +4,13 @@ import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.headroom.Booking;
 import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafePlan;
+import io.productify.optimizer.plan.safety.SafetyState;
 import io.productify.optimizer.plan.safety.VanishedLoad;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,9 @@ public record Lesson(
     DataQuality quality,
     Optional<Measurement> measurement,
     Remarks remarks) {
+
+  /** The share of its pods that a Deployment replaces at once by default. They start cold. */
+  private static final double ROLLOUT_SHARE = 0.25;
 
   /**
    * The remarks for an operator.
@@ -57,21 +62,36 @@ public record Lesson(
 
   /** Returns this lesson with the floors that keep replicas alive. */
   Lesson with(Survival survival) {
+    return with(next.safety().with(survival.deaths(), survival.memory()), survival.floors());
+  }
+
+  /** Returns this lesson with the state and the floors of a safety rule. */
+  Lesson with(SafetyState safety, List<Floor> added) {
     return new Lesson(
-        next.with(next.safety().with(survival.deaths(), survival.memory())),
+        next.with(safety),
         need,
-        Stream.concat(survival.floors().stream(), floors.stream()).toList(),
+        Stream.concat(added.stream(), floors.stream()).toList(),
         quality,
         measurement,
         remarks);
   }
 
-  /**
-   * Returns this lesson with the floor of a load that has vanished. With a minimum of 0 there is
-   * none.
-   */
-  Lesson holdingAVanishedLoad(
+  /** Returns this lesson with the floors that follow from the load and the capacity alone. */
+  Lesson withFloorsOfTheLoad(
       PlanningContext context, Fleet fleet, MeasuredLoad load, double typedCapacity) {
+    double each = need.perReplica().orElse(typedCapacity);
+    // Nomad and Swarm take no order during a rollout.
+    boolean rollingOut =
+        context.request().reported().rollingOut()
+            && Orchestrator.ofSource(context.request().check().source()) == Orchestrator.KUBERNETES;
+    int withCold = rollingOut ? (int) Math.ceil((1 + ROLLOUT_SHARE) * load.latest() / each) : 0;
+    return with(next.safety(), List.of(Floor.ofARollout(context.inOneOrder(withCold, fleet))))
+        .holdingAVanishedLoad(context, fleet, load, each);
+  }
+
+  /** With a minimum of 0, a load that has vanished gets no floor. */
+  private Lesson holdingAVanishedLoad(
+      PlanningContext context, Fleet fleet, MeasuredLoad load, double each) {
     int hold = context.parameters().vanishedLoadHoldSeconds();
     VanishedLoad vanished =
         hold > 0 && fleet.limits().min() > 0
@@ -84,7 +104,7 @@ public record Lesson(
                         ? VanishedLoad.Fall.OF_CPU
                         : VanishedLoad.Fall.OF_REQUESTS)
             : VanishedLoad.NONE;
-    Optional<Floor> floor = vanished.floor(load, need.perReplica().orElse(typedCapacity), hold);
+    Optional<Floor> floor = vanished.floor(load, each, hold);
     return new Lesson(
         next.with(next.safety().with(vanished)),
         need,

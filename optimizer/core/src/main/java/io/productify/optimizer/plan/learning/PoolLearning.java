@@ -3,6 +3,7 @@ package io.productify.optimizer.plan.learning;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.Causes;
 import io.productify.optimizer.learn.capacity.Objective;
+import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.learn.outcomes.Interval;
 import io.productify.optimizer.learn.pool.PoolWindow;
@@ -69,6 +70,7 @@ final class PoolLearning {
   private final ReplicaResources resources;
   private final MeasuredCapacity measured;
   private final Survival survival;
+  private final ScaleUps scaleUps;
 
   private final double started;
   private final long end;
@@ -80,6 +82,7 @@ final class PoolLearning {
     this.fleet = asked.fleet();
     this.learned = learned;
     this.known = learned.pool();
+    this.scaleUps = new ScaleUps(context, fleet, learned.safety());
     this.read = read;
     this.end = counted.grid().endEpochSecond();
     this.newest =
@@ -121,37 +124,48 @@ final class PoolLearning {
     LearnedPool seen = seen();
     FullPool.Look look = look(seen);
     boolean died = survival.hasADeathSince(learned.safety());
-    LearnedPool next = (died ? seen.with(seen.full().afterADeath(look.most())) : seen).after(look);
+    LearnedPool next =
+        (died ? seen.with(seen.full().afterADeath(look.allowed())) : seen).after(look);
     boolean full =
         look.sign().hidesRequests()
-            || (next.full().sign().hidesRequests() && next.full().replicas() > fleet.running());
+            || (next.full().sign().hidesRequests()
+                && next.full().test().replicas() > fleet.running());
     boolean undecided =
         next.bad().seconds() > 0
-            ? !next.bad().last() || next.full().replicas() > 0
-            : next.full().replicas() > 0;
+            ? !next.bad().last() || next.full().test().replicas() > 0
+            : next.full().test().replicas() > 0;
     double each = rate(next, next.shown().seconds());
-    return new Lesson(
-            resources.addedTo(
-                learned.with(newest, undecided ? next : next.with(next.bad().booked()))),
-            new PoolNeed(
-                Optional.of(capacity(next.shown(), each))
-                    .filter(any -> parameters.learnsCapacity()),
-                look.sign().hidesRequests(),
-                window.load(60 * PoolWindow.MINUTES),
-                parameters.spareReplicas()),
-            floors(next, full),
-            (full ? DataQuality.SATURATED : DataQuality.COMPLETE)
-                .and(newest.staleness(read.reading.window())),
-            Optional.of(measurement(next, undecided, each)),
-            remarks(next, full))
-        .with(survival);
+    Lesson lesson =
+        new Lesson(
+                resources.addedTo(
+                    learned.with(newest, undecided ? next : next.with(next.bad().booked()))),
+                new PoolNeed(
+                    Optional.of(capacity(next.shown(), each))
+                        .filter(any -> parameters.learnsCapacity()),
+                    look.sign().hidesRequests(),
+                    window.load(60 * PoolWindow.MINUTES),
+                    parameters.spareReplicas()),
+                floors(next, full),
+                (full ? DataQuality.SATURATED : DataQuality.COMPLETE)
+                    .and(newest.staleness(read.reading.window())),
+                Optional.of(measurement(next, undecided, each)),
+                remarks(next, full))
+            .with(survival);
+    Trial own = next.full().test().trial();
+    return scaleUps.addedTo(
+        lesson,
+        resources.worseOr(own),
+        look.reading(),
+        look.sign().hidesRequests() && Trial.mostFail(look.badShare()));
   }
 
   /** Cold replicas are slow by themselves, and more of them would be too. */
   private double whenWarm(double seconds) {
     Served before = known.full().before();
     double warm =
-        known.full().replicas() > 0 && before.rate() > 0 ? before.workers() / before.rate() : 0;
+        known.full().test().replicas() > 0 && before.rate() > 0
+            ? before.workers() / before.rate()
+            : 0;
     return Math.max(
         Math.min(Math.max(warm, known.shown().seconds()), seconds),
         seconds / (1 + (COLD_FACTOR - 1) * started));
@@ -182,7 +196,8 @@ final class PoolLearning {
             .requests()
             .filter(seen -> objective.slowWeight() * seen.slowShare() > objective.allowed())
             .isPresent();
-    ShownCapacity shown = known.shown().at(seconds()).with(late ? Served.NONE : work.proven());
+    ShownCapacity shown =
+        known.shown().at(seconds()).aged(end).with(late ? Served.NONE : work.proven());
     Optional<ShownCapacity> history =
         read.history.filter(past -> !past.peaks().isEmpty() && (past.isTimed() || !work.isTimed()));
     boolean begins =
@@ -226,17 +241,15 @@ final class PoolLearning {
     return pool.shown().bounded() ? 0 : measured.statedCapacity();
   }
 
-  /** Nobody would start the replicas of a trial in observe mode. */
   private FullPool.Look look(LearnedPool pool) {
     return new FullPool.Look(
         end,
         sign(pool),
         work.fewest(),
-        fleet.running(),
         work.newest(),
         pool.bad().share(),
         PoolWindow.exceeds(window.loadOfMinute(0), window.loadOfMinute(1)),
-        context.request().reported().observed() ? fleet.running() : fleet.limits().ceiling(),
+        scaleUps.allowance(),
         COLD_SECONDS);
   }
 
@@ -245,7 +258,7 @@ final class PoolLearning {
     if (resting > 0 && !pool.full().isSteadyAt(resting, end)) {
       return FullPool.Sign.RESTING;
     }
-    boolean excused = !pool.full().inVain().holds(end);
+    boolean excused = !pool.full().test().isPaused(end);
     double busy = work.busy(excused ? whenWarm(work.seconds()) : work.seconds());
     double stated = Slowness.KNEE * stated(pool) * read.times.baselineSeconds();
     if (pool.begun()
@@ -272,12 +285,14 @@ final class PoolLearning {
                 Slowness.MIN_IN_PROGRESS / read.times.baselineSeconds(),
                 window.highestLoad() / Math.max(1, fleet.running()));
     double keeping =
-        pool.full().inVain().holds(end) ? window.highestLoad() / pool.full().trial().from() : 0;
+        pool.full().test().isPaused(end)
+            ? window.highestLoad() / pool.full().test().trial().from()
+            : 0;
     return Math.min(
         Math.min(
             Math.min(objective.ceiling(), measured.highestCapacity()),
             Math.max(shown, Math.max(keeping, guessed))),
-        Math.min(pool.cap().at(end), survival.deaths().cap().at(end)));
+        Math.min(pool.cap().lifted(end), survival.deaths().cap().at(end)));
   }
 
   /** Returns the share of a load, given as a multiple of the capacity, that is above it. */
@@ -320,8 +335,9 @@ final class PoolLearning {
                                 / rate(pool, window.secondsOfMinute(ago))))
             .max()
             .orElse(0);
-    int held = pool.full().inVain().holds(end) ? pool.full().trial().from() : full ? standing : 0;
-    int tried = Math.max(held, context.inOneOrder(pool.full().replicas(), fleet));
+    int held =
+        pool.full().test().isPaused(end) ? pool.full().test().trial().from() : full ? standing : 0;
+    int tried = Math.max(held, scaleUps.floor(pool.full().test().replicas()));
     boolean unjudged =
         !pool.begun() && Double.isInfinite(objective.ceiling()) && parameters.learnsCapacity();
     return Stream.concat(
@@ -350,7 +366,7 @@ final class PoolLearning {
   /** Unusual refusals wait for the end of their trial. */
   private Measurement measurement(LearnedPool pool, boolean undecided, double each) {
     BadRequests bad = pool.bad();
-    boolean helped = known.full().replicas() > 0 && pool.full().trial().hasHelped();
+    boolean helped = known.full().test().replicas() > 0 && pool.full().test().trial().hasHelped();
     Causes causes =
         undecided ? Causes.NONE : new Causes(0, bad.refused(), helped ? bad.lost() : 0, 0, false);
     Optional<Interval> judged =
@@ -396,20 +412,21 @@ final class PoolLearning {
         : "a replica has %s busy workers"
             .formatted(
                 ResponseTimes.twoDigits(
-                    pool.full().replicas() > 0
+                    pool.full().test().replicas() > 0
                         ? pool.full().before().workers()
                         : work.newest().workers()));
   }
 
   private Optional<Plan.Note> note(LearnedPool pool, boolean full) {
     String symptom = symptom(pool, full);
-    if (pool.full().replicas() > 0) {
+    if (pool.full().test().replicas() > 0) {
       return Optional.of(
           Plan.Note.responseTime(
-              "%s: trying whether %d replicas help".formatted(symptom, pool.full().replicas())));
+              "%s: trying whether %d replicas help"
+                  .formatted(symptom, pool.full().test().replicas())));
     }
     return Optional.of(
-            pool.full().inVain().holds(end)
+            pool.full().test().isPaused(end)
                 ? Plan.Note.noRelief(symptom + ", and more replicas did not help")
                 : Plan.Note.responseTime(symptom + ", and more requests may be waiting"))
         .filter(any -> full);

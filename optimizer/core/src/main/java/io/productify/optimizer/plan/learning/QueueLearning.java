@@ -136,10 +136,11 @@ final class QueueLearning {
     WorkerCapacity.Situation situation = situation(next.serving(), seconds, fleet);
     learn(next.serving().since(end - seconds), seconds, situation);
     int settled = useful(next.serving().since(end - Conditions.SETTLING_SECONDS).fewest());
+    ScaleUps scaleUps = new ScaleUps(context, fleet, learned.safety());
     SlopeTrial slope =
         isCounted
             ? LearnedQueue.NONE.slope()
-            : learned.queue().slope().after(backlog, settled, situation);
+            : learned.queue().slope().after(backlog, settled, situation, scaleUps.allowance());
     QueueState queue = queue(situation.ordered(), slope);
 
     Optional<WorkerCapacity.Waiting> full =
@@ -156,22 +157,24 @@ final class QueueLearning {
     // Items from before the first plan were promised nothing.
     Booking.Requests due =
         late.due((int) Math.max(0, Math.min(seconds, promised - maxWaitSeconds)), queue.inVain());
-    return new Lesson(
-        learned.with(
-            next, startup, new LearnedQueue(learner, consumersEach, overflow, untold, slope)),
-        new QueueNeed(context, queue, late.untold(untold, promised)),
-        floors(floor, full, slope),
-        DataQuality.ofInput(doubt()),
-        Optional.of(
-            new Measurement(
-                Optional.of(booking(due, queue, fleet, arrivals)).filter(any -> seconds > 0),
-                Optional.of(queue.lateShare(timing.reactionSeconds())),
-                true,
-                1,
-                DoubleUnaryOperator.identity(),
-                Optional.empty())),
-        new Lesson.Remarks(
-            Optional.empty(), remarks(), items.blindSpots(), 0, Incident.ofQueue(queue)));
+    Lesson lesson =
+        new Lesson(
+            learned.with(
+                next, startup, new LearnedQueue(learner, consumersEach, overflow, untold, slope)),
+            new QueueNeed(context, queue, late.untold(untold, promised)),
+            floors(floor, full, slope),
+            DataQuality.ofInput(doubt()),
+            Optional.of(
+                new Measurement(
+                    Optional.of(booking(due, queue, fleet, arrivals)).filter(any -> seconds > 0),
+                    Optional.of(queue.lateShare(timing.reactionSeconds())),
+                    true,
+                    1,
+                    DoubleUnaryOperator.identity(),
+                    Optional.empty())),
+            new Lesson.Remarks(
+                Optional.empty(), remarks(), items.blindSpots(), 0, Incident.ofQueue(queue)));
+    return scaleUps.addedTo(lesson, learner.trial(), learner.reading(now), false);
   }
 
   /** Returns the time that is not booked yet. It waits for the older steps that it needs. */
@@ -283,14 +286,14 @@ final class QueueLearning {
                 dropsUnseen() ? Double.POSITIVE_INFINITY : items.times().requestsPerSecond(),
                 Double.isFinite(typed),
                 now)
-            : Math.max(Math.max(1, ordered), slope.workers()),
-        isCounted ? learner.isInVain(now) : slope.isInVain(now));
+            : Math.max(Math.max(1, ordered), slope.test().replicas()),
+        isCounted ? learner.isInVain(now) : slope.test().isPaused(now));
   }
 
   private List<Floor> floors(
       BacklogFloor floor, Optional<WorkerCapacity.Waiting> full, SlopeTrial slope) {
     if (!isCounted) {
-      return List.of(Floor.ofABacklog(useful(slope.workers())));
+      return List.of(Floor.ofABacklog(useful(slope.test().replicas())));
     }
     if (floor.queue().inVain()) {
       return List.of(Floor.ofDroppedItems(floor.withRoom(running)));

@@ -2,6 +2,7 @@ package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.learn.capacity.Conditions;
+import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.cpu.ExpensiveHours;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
@@ -66,6 +67,7 @@ final class ReplicaResources {
       boolean died) {}
 
   private final Asked asked;
+  private final ScaleUps scaleUps;
   private final PlanningParameters parameters;
   private final ResourceReadings series;
   private final Requests requests;
@@ -81,6 +83,7 @@ final class ReplicaResources {
   ReplicaResources(Asked asked, Learned learned, ResourceReadings series, Requests requests) {
     PlanningContext context = asked.context;
     this.asked = asked;
+    this.scaleUps = new ScaleUps(context, asked.fleet, learned.safety());
     this.parameters = context.parameters();
     this.series = series;
     this.requests = requests;
@@ -108,9 +111,9 @@ final class ReplicaResources {
         interval().map(each -> each.requests() - each.bad()).orElse(times().requestsPerSecond());
     Saturation known =
         requests.died
-            ? before.saturation().afterADeath(asked.fleet.limits().ceiling())
+            ? before.saturation().with(before.saturation().test().afterADeath(scaleUps.allowance()))
             : before.saturation();
-    this.saturation = known.after(fullest, situation(context, asked.fleet, answers));
+    this.saturation = known.after(fullest, situation(scaleUps, answers));
     this.demands =
         learned
             .demands()
@@ -123,12 +126,11 @@ final class ReplicaResources {
                 end);
   }
 
-  static Saturation.Situation situation(PlanningContext context, Fleet fleet, double work) {
+  static Saturation.Situation situation(ScaleUps scaleUps, double work) {
     return new Saturation.Situation(
         work,
-        fleet.running(),
-        fleet.limits().ceiling(),
-        Conditions.SETTLING_SECONDS + context.startupSeconds());
+        scaleUps.allowance(),
+        Conditions.SETTLING_SECONDS + scaleUps.context().startupSeconds());
   }
 
   private ResponseTimes times() {
@@ -164,7 +166,7 @@ final class ReplicaResources {
    */
   private double lasting(ResourceUse pool) {
     boolean wasFull =
-        before.saturation().trial().isOpen() || before.saturation().inVain().holds(end);
+        before.saturation().test().isOpen() || before.saturation().test().isPaused(end);
     int replicas =
         wasFull
             ? since(LAG_SECONDS).fewest()
@@ -193,14 +195,14 @@ final class ReplicaResources {
 
   private DemandEstimate ofCpu(DemandEstimate known) {
     if (cpu.isFull()) {
-      return saturation.inVain().holds(end) ? known.asUsual() : known.fullAt(end);
+      return saturation.test().isPaused(end) ? known.asUsual() : known.fullAt(end);
     }
     return measured(known, cpu.steadyCores(), true);
   }
 
   private DemandEstimate ofPool(ResourceUse pool, DemandEstimate known) {
     boolean full = lasting(pool) >= Resource.FULL;
-    if (requests.unrelieved || (full && saturation.inVain().holds(end))) {
+    if (requests.unrelieved || (full && saturation.test().isPaused(end))) {
       return known.asUsual();
     }
     ServingReplicas serving = requests.newest.intervals().serving();
@@ -304,14 +306,22 @@ final class ReplicaResources {
 
   /** Returns the fewest replicas that leave room in each container, also in a sidecar. */
   int lowestProbe() {
-    return saturation.inVain().holds(end)
+    return saturation.test().isPaused(end)
         ? 0
-        : (int) Math.ceil(asked.fleet.running() * cpu.limitShare() / Resource.HIGHEST_UTILIZATION);
+        : (int) Math.ceil(asked.fleet.running() * cpu.limitShare() / cpu.highestShare());
   }
 
   /** Tells whether a trial against a full resource has begun in this plan. */
   boolean hasJustFilled() {
-    return saturation.trial().isOpen() && !before.saturation().trial().isOpen();
+    return saturation.test().isOpen() && !before.saturation().test().isOpen();
+  }
+
+  /** Returns the round against a full resource if it has made things worse, and else another. */
+  Trial worseOr(Trial other) {
+    boolean collapsed = interval().filter(each -> Trial.mostFail(each.badShare())).isPresent();
+    return saturation.test().trial().madeItWorse() && !collapsed
+        ? saturation.test().trial()
+        : other;
   }
 
   /** Tells whether replicas may count fewer requests than come. */
@@ -333,9 +343,7 @@ final class ReplicaResources {
     int standing = asked.context.standing(asked.fleet);
     return List.of(
         Floor.ofAFullResource(
-            Math.max(
-                hidesRequests() ? standing : 0,
-                asked.context.inOneOrder(saturation.replicas(), asked.fleet)),
+            Math.max(hidesRequests() ? standing : 0, scaleUps.floor(saturation.test().replicas())),
             fullest.limit()),
         Floor.ofUnmeasuredUse(areInDoubt() ? standing : 0));
   }
@@ -354,6 +362,7 @@ final class ReplicaResources {
                     cores ->
                         CpuReason.besideRequests(cores, unit(), cpu.usable(request()), cpuFactor()))
                 .findAny(),
+            CpuReason.ofTheBusiest(cpu),
             saturation.remark(fullest))
         .flatMap(Optional::stream);
   }

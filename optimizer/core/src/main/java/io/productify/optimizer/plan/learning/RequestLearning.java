@@ -7,6 +7,7 @@ import io.productify.optimizer.learn.capacity.Conditions;
 import io.productify.optimizer.learn.capacity.Objective;
 import io.productify.optimizer.learn.capacity.Probe;
 import io.productify.optimizer.learn.capacity.Sample;
+import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.capacity.Turnover;
 import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.learn.objectives.PastCapacity;
@@ -24,6 +25,7 @@ import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.Observation;
 import io.productify.optimizer.plan.safety.Rollback;
@@ -42,6 +44,9 @@ final class RequestLearning {
    * If a canary serves a larger share of the requests, their rate is not that of these replicas.
    */
   private static final double FOREIGN_SHARE = 0.02;
+
+  /** One retry of each failed request gives at least this multiple of the load, if most fail. */
+  private static final double RETRIED_LOAD = 1.5;
 
   /** A release has replaced at least this share of the replicas. */
   private static final double RELEASED_SHARE = 0.5;
@@ -78,6 +83,7 @@ final class RequestLearning {
   private final Conditions conditions;
   private final ReplicaResources resources;
   private final Survival survival;
+  private final ScaleUps scaleUps;
   private final int running;
   private final long end;
 
@@ -87,6 +93,7 @@ final class RequestLearning {
     this.parameters = context.parameters();
     this.fleet = asked.fleet();
     this.learned = learned;
+    this.scaleUps = new ScaleUps(context, fleet, learned.safety());
     this.read = read;
     this.means = new WindowMeans(read.window);
     this.learner = learned.capacity().copy();
@@ -135,7 +142,7 @@ final class RequestLearning {
         read.times.seconds(),
         Conditions.SETTLING_SECONDS
             + parameters.startupDelaySteps() * context.horizon().stepSeconds(),
-        assists() ? fleet.withPending() : fleet.limits().ceiling(),
+        scaleUps.allowance().most(),
         parameters.refusalsAreOverload(),
         parameters.learnsCapacity(),
         measuresRate,
@@ -148,10 +155,6 @@ final class RequestLearning {
         measured);
   }
 
-  /**
-   * Beside an HPA a trial adds no replica, because that may deepen the harm of a dependency at its
-   * limit.
-   */
   private boolean assists() {
     return context.request().reported().assist().isPresent();
   }
@@ -190,88 +193,95 @@ final class RequestLearning {
     int probe = probe(load, Math.max(knownGood, survival.deaths().floor(load, end)));
     int tried =
         learner.trialReplicas(parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0);
-    return new Lesson(
-            resources.addedTo(
-                new Learned(
-                    newest.intervals(),
-                    newest.startup(),
-                    learner,
-                    learned.recalled() || read.earlier.isPresent(),
-                    learned.queue(),
-                    newest.abandonment(),
-                    shed,
-                    learned.safety().with(rollback),
-                    slow.next(),
-                    learned.cpu(),
-                    learned.pool(),
-                    learned.demands())),
-            new RequestNeed(
-                parameters,
-                capacity,
-                probe,
-                means.peak(),
-                learner.keepsMargin(),
-                Math.min(
-                    learner.provenLoad(running), running * conditions.measured().ceilingRate()),
-                context.horizon().answerSteps()
-                    + context.orderSteps()
-                    + 1
-                    + (conditions.patienceSeconds() + context.leadSeconds(learned.startup()))
-                        / context.horizon().stepSeconds(),
-                Optional.of(resources.hidesRequests()).filter(any -> !read.seesWaiting)),
-            Stream.concat(
-                    Stream.of(
-                        Floor.ofATrial(
-                            assists()
-                                ? Math.min(tried, context.standing(fleet))
-                                : context.inOneOrder(tried, fleet)),
-                        Floor.ofTheProvenRate(
-                            parameters.learnsCapacity()
-                                ? Math.min(
-                                    learner.keptReplicas(load, conditions, end),
-                                    context.standing(fleet))
-                                : 0),
-                        Floor.ofSlowResponses(slow.minReplicas()),
-                        Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
-                        Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))),
-                    resources.floors().stream())
-                .toList(),
-            ((tried > 0 && read.times.areSlow()) || resources.hidesRequests()
-                    ? DataQuality.SATURATED
-                    : slow.quality())
-                .and(learner.isLoadInflated() ? DataQuality.INCIDENT : DataQuality.COMPLETE)
-                .and(newest.staleness(read.window)),
-            Optional.of(
-                new Measurement(
-                    new Bookkeeping(
-                            context,
-                            read.window,
-                            newest,
-                            learned.intervals(),
-                            fleet.limits().ceiling())
-                        .of(
-                            judged,
-                            causes,
-                            capacity.map(Capacity::requestsPerSecond).orElse(read.times.capacity()),
-                            parameters.refusalsAreOverload().orElse(learner.limited() == 0)),
-                    capacity.map(Capacity::badShare),
-                    false,
-                    usedShare(capacity),
-                    rate -> capacity.map(known -> known.withFixedUse(rate)).orElse(rate),
-                    parameters.latency())),
-            new Lesson.Remarks(
-                note(tried).or(slow::note),
-                sentences(),
-                read.blindSpots,
-                learner.limited(),
-                incident(tried, knownGood)
-                    .or(() -> slow.incident(read.times))
-                    .or(resources::incident)))
-        .with(survival);
+    Lesson lesson =
+        new Lesson(
+                resources.addedTo(
+                    new Learned(
+                        newest.intervals(),
+                        newest.startup(),
+                        learner,
+                        learned.recalled() || read.earlier.isPresent(),
+                        learned.queue(),
+                        newest.abandonment(),
+                        shed,
+                        learned.safety().with(rollback),
+                        slow.next(),
+                        learned.cpu(),
+                        learned.pool(),
+                        learned.demands())),
+                new RequestNeed(
+                    parameters,
+                    capacity,
+                    probe,
+                    means.peak(),
+                    learner.keepsMargin(),
+                    Math.min(
+                        learner.provenLoad(running), running * conditions.measured().ceilingRate()),
+                    context.horizon().answerSteps()
+                        + context.orderSteps()
+                        + 1
+                        + (conditions.patienceSeconds() + context.leadSeconds(learned.startup()))
+                            / context.horizon().stepSeconds(),
+                    Optional.of(resources.hidesRequests()).filter(any -> !read.seesWaiting)),
+                Stream.concat(
+                        Stream.of(
+                            Floor.ofATrial(scaleUps.floor(tried)),
+                            Floor.ofTheProvenRate(
+                                parameters.learnsCapacity()
+                                    ? Math.min(
+                                        learner.keptReplicas(load, conditions, end),
+                                        context.standing(fleet))
+                                    : 0),
+                            Floor.ofSlowResponses(slow.minReplicas()),
+                            Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
+                            Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))),
+                        resources.floors().stream())
+                    .toList(),
+                ((tried > 0 && read.times.areSlow()) || resources.hidesRequests()
+                        ? DataQuality.SATURATED
+                        : slow.quality())
+                    .and(learner.isLoadInflated() ? DataQuality.INCIDENT : DataQuality.COMPLETE)
+                    .and(newest.staleness(read.window)),
+                Optional.of(
+                    new Measurement(
+                        new Bookkeeping(
+                                context,
+                                read.window,
+                                newest,
+                                learned.intervals(),
+                                fleet.limits().ceiling())
+                            .of(
+                                judged,
+                                causes,
+                                capacity
+                                    .map(Capacity::requestsPerSecond)
+                                    .orElse(read.times.capacity()),
+                                parameters.refusalsAreOverload().orElse(learner.limited() == 0)),
+                        capacity.map(Capacity::badShare),
+                        false,
+                        usedShare(capacity),
+                        rate -> capacity.map(known -> known.withFixedUse(rate)).orElse(rate),
+                        parameters.latency())),
+                new Lesson.Remarks(
+                    note(tried).or(slow::note),
+                    sentences(),
+                    read.blindSpots,
+                    learner.limited(),
+                    incident(tried, knownGood)
+                        .or(() -> slow.incident(read.times))
+                        .or(resources::incident)))
+            .with(survival);
+    return scaleUps.addedTo(
+        lesson,
+        resources.worseOr(parameters.learnsCapacity() ? learner.concluded() : slow.trial()),
+        newest.requests().map(Interval::reading).orElse(Trial.Reading.NONE),
+        learner.hasCollapsed());
   }
 
   private double usedShare(Optional<Capacity> capacity) {
-    return capacity.map(known -> Math.min(learner.usedShare(), known.usedShare())).orElse(1.0);
+    return capacity
+        .map(known -> Math.min(learner.usedShare(known.requestsPerSecond()), known.usedShare()))
+        .orElse(1.0);
   }
 
   private Causes learn() {
@@ -294,9 +304,7 @@ final class RequestLearning {
     if (resources.hasJustFilled()) {
       learner.voidVerdict(end);
     }
-    if (!survival.deaths().cap().equals(learned.safety().deaths().cap())) {
-      learner.servesAtMost(survival.deaths().cap().rate());
-    }
+    learner.follow(learned.safety().contention(), end);
     Causes causes = learner.expire(end, learned.intervals().pauseSeconds(), conditions);
     causes =
         causes.plus(
@@ -307,6 +315,9 @@ final class RequestLearning {
                             each, turnover(each.seconds(), each.replicas()), conditions))
                 .orElse(Causes.NONE));
 
+    RecurringPeaks peaks = new RecurringPeaks(means, learner, conditions);
+    learner.served().ifPresent(peaks::proveWithin);
+    read.earlier.filter(any -> read.recalls).ifPresent(past -> peaks.proveBefore(past, running));
     if (!newest.isPromised()) {
       learner.forgetLosses();
     }
@@ -345,7 +356,7 @@ final class RequestLearning {
                 context,
                 learner.hasRoom() ? read.times.withoutSpike() : read.times,
                 learned.slowResponses())
-            .judge(fleet, read.cpuPercent);
+            .judge(scaleUps, read.cpuPercent);
   }
 
   /**
@@ -433,6 +444,9 @@ final class RequestLearning {
   private Optional<Incident> incident(int tried, int knownGood) {
     Symptoms symptoms = new Symptoms(conditions.objective(), read.times);
     Optional<Interval> harmed = seen().filter(symptoms::isDegraded);
+    if (harmed.filter(this::isARetryStorm).isPresent()) {
+      return Optional.of(new Incident(symptoms.of(harmed), Incident.Outlook.RETRY_STORM));
+    }
     return Incident.of(
             note(tried),
             () -> harmed.isPresent() ? symptoms.of(harmed) : symptoms.before(learner.triedHarm()))
@@ -440,20 +454,34 @@ final class RequestLearning {
             () ->
                 harmed
                     .filter(any -> knownGood > running)
-                    .map(any -> new Incident(symptoms.of(harmed), false)));
+                    .map(any -> new Incident(symptoms.of(harmed), Incident.Outlook.OPEN)));
+  }
+
+  /**
+   * Tells whether the most replicas are overloaded by far more requests than they last served well,
+   * and serve fewer than they did then. A higher demand alone would leave them as much good work.
+   */
+  private boolean isARetryStorm(Interval seen) {
+    double offered = seen.requests() + seen.refused();
+    return running >= fleet.limits().ceiling()
+        && learner.hasCollapsed()
+        && offered > RETRIED_LOAD * learner.withoutInflation(offered);
   }
 
   private Optional<Plan.Note> note(int tried) {
     Symptoms symptoms = new Symptoms(conditions.objective(), read.times);
     Optional<Interval> seen = seen();
+    if (seen.filter(this::isARetryStorm).isPresent()) {
+      return Optional.of(
+          Plan.Note.noRelief(
+              Cause.RETRY_STORM.text(symptoms.of(seen))
+                  + ": scaling cannot end this, so shed load or pause the retries"));
+    }
     if (tried > 0) {
       return Optional.of(
           Plan.Note.responseTime(
               learner.lacksRoom() || assists()
-                  ? symptoms.of(seen)
-                      + (assists()
-                          ? ": more replicas are left to the HPA"
-                          : ": the limits leave no room to try more replicas")
+                  ? symptoms.of(seen) + ": " + scaleUps.obstacle()
                   : "%s: trying whether %d replicas help"
                       .formatted(symptoms.of(seen), Math.min(tried, fleet.limits().ceiling()))));
     }

@@ -47,7 +47,11 @@ record ResourceLimits(
   /** A request alone is no limit. */
   Optional<Resource> ofCpu() {
     return statedCpu(parameters.maxCpuShare(), cpu.window.usable(cpu.request))
-        .or(() -> cpuOf(cpu.limit).filter(any -> Double.isFinite(cpu.limit)).map(this::queueing));
+        .or(
+            () ->
+                cpuOf(cpu.limit)
+                    .filter(any -> Double.isFinite(cpu.limit))
+                    .map(each -> queueing(each.atMost(cpu.window.highestShare()))));
   }
 
   /** The target of an HPA is a share of the requests of all containers. */
@@ -95,7 +99,7 @@ record ResourceLimits(
   }
 
   private Optional<Resource> statedCpu(OptionalDouble share, double request) {
-    double highest = Resource.HIGHEST_UTILIZATION * cpu.limit / request;
+    double highest = cpu.window.highestShare() * cpu.limit / request;
     return cpuOf(request)
         .filter(any -> share.isPresent() && request > 0)
         .map(each -> each.statedAt(Math.min(highest, share.orElseThrow())));

@@ -70,6 +70,10 @@ public final class SlowResponses {
    * @param quality saturated if more requests may be waiting than are answered
    */
   record Finding(Optional<Plan.Note> note, int minReplicas, DataQuality quality, Memory next) {
+    Trial trial() {
+      return next.trial().orElse(Trial.NONE);
+    }
+
     Optional<Incident> incident(ResponseTimes times) {
       return Incident.of(note.filter(any -> !quality.isComplete()), times::comparison);
     }
@@ -105,8 +109,8 @@ public final class SlowResponses {
     return mayQueue() ? percent.get() : CompletableFuture.completedStage(OptionalDouble.empty());
   }
 
-  Finding judge(Fleet fleet, OptionalDouble cpuPercent) {
-    return mayQueue() ? whileQueueing(fleet, cpuPercent) : withoutQueue(fleet);
+  Finding judge(ScaleUps scaleUps, OptionalDouble cpuPercent) {
+    return mayQueue() ? whileQueueing(scaleUps, cpuPercent) : withoutQueue(scaleUps.fleet());
   }
 
   /**
@@ -141,7 +145,8 @@ public final class SlowResponses {
         remembering(next.or(state::trial), state.cpu()));
   }
 
-  private Finding whileQueueing(Fleet fleet, OptionalDouble cpuPercent) {
+  private Finding whileQueueing(ScaleUps scaleUps, OptionalDouble cpuPercent) {
+    Fleet fleet = scaleUps.fleet();
     Optional<SignalReading.Sample> cpu =
         cpuPercent.isPresent()
             ? Optional.of(new SignalReading.Sample(cpuPercent.getAsDouble(), now))
@@ -156,7 +161,9 @@ public final class SlowResponses {
     Trial.Reading reading = new Trial.Reading(now, replicas, rate, 1);
     Trial judged =
         last.flatMap(trial -> continued(trial, reading))
-            .orElseGet(() -> new Trial(reading, fleet.highestNext()));
+            .orElseGet(
+                () ->
+                    new Trial(reading, Math.min(fleet.highestNext(), scaleUps.allowance().most())));
     Trial next =
         open && judged.isIneffective() && !busy
             ? judged.ended(judged.result(), judged.from(), now)
@@ -166,7 +173,9 @@ public final class SlowResponses {
             next.isIneffective()
                 ? Plan.Note.noRelief(times.comparison() + ", and more replicas did not help")
                 : Plan.Note.responseTime(times.comparison() + ": more requests may be waiting")),
-        Math.min(wanted(next), next.isIneffective() ? fleet.withPending() : fleet.highestNext()),
+        scaleUps.floor(
+            Math.min(
+                wanted(next), next.isIneffective() ? fleet.withPending() : fleet.highestNext())),
         DataQuality.SATURATED,
         remembering(Optional.of(next), cpu));
   }
@@ -184,11 +193,13 @@ public final class SlowResponses {
           case HELPED, PASSED ->
               reading.throughput() / replicas
                   > BUSY_SHARE * trial.before().throughput() / trial.from();
+          case WORSE -> replicas <= trial.from();
           case IN_VAIN -> trial.isOutgrownBy(reading);
           case EXPIRED ->
               trial.isOutgrownBy(reading) || replicas >= Math.max(trial.to(), trial.from() + 1);
         };
-    return another ? Optional.empty() : Optional.of(next);
+    boolean justEnded = trial.isOpen() && !next.isOpen();
+    return another ? Optional.empty() : Optional.of(justEnded ? next.unlessWorse(reading) : next);
   }
 
   /** Replicas that have helped stay as far as the load needs them. */

@@ -11,6 +11,7 @@ import io.productify.optimizer.plan.safety.Deaths;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.MemoryByRate;
 import io.productify.optimizer.plan.safety.SafetyState;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,6 +33,18 @@ record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
     return deaths.diedEpochSecond() != earlier.deaths().diedEpochSecond();
   }
 
+  /** A pod that crashes stays, and turns unready. One that is evicted or loses its node is gone. */
+  private static boolean mayShowACrash(MetricsWindow replicas) {
+    return !hasRecently(replicas, Series.READY_REPLICAS)
+        || hasRecently(replicas, Series.UNREADY_REPLICAS);
+  }
+
+  private static boolean hasRecently(MetricsWindow window, Series series) {
+    double[] values = window.column(series).orElse(new double[0]);
+    int points = Math.max(1, Conditions.SETTLING_SECONDS / window.grid().stepSeconds());
+    return Arrays.stream(values).skip(Math.max(0, values.length - points)).anyMatch(one -> one > 0);
+  }
+
   static Survival of(PlanningContext context, Fleet fleet, SafetyState known, Read read) {
     long now = context.now().getEpochSecond();
     PlanRequest.Reported reported = context.request().reported();
@@ -50,6 +63,7 @@ record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
                     fleet.limits().min(),
                     load,
                     restarted,
+                    restarted || read.replicas.map(Survival::mayShowACrash).orElse(true),
                     reported.rollingOut() || reported.observed()));
     MemoryByRate memory =
         known

@@ -1,10 +1,12 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.safety.Floor;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.CompletionStage;
 
 /** Requests without outcomes: only their response time shows an overload. */
@@ -23,21 +25,28 @@ record UncountedRequests(PlanningContext asked, Learned learned) implements Load
         .thenApply(
             cpu ->
                 (context, fleet, load) ->
-                    lesson(
-                            context,
-                            new SlowResponses(context, times, learned.slowResponses())
-                                .judge(fleet, cpu),
-                            times)
-                        .holdingAVanishedLoad(context, fleet, load, times.capacity()));
+                    lesson(new ScaleUps(context, fleet, learned.safety()), times, cpu)
+                        .withFloorsOfTheLoad(context, fleet, load, times.capacity()));
   }
 
-  private Lesson lesson(PlanningContext context, SlowResponses.Finding found, ResponseTimes times) {
-    return new Lesson(
-        learned.with(found.next()),
-        RequestNeed.unlearned(context.parameters()),
-        List.of(Floor.ofSlowResponses(found.minReplicas())),
-        found.quality(),
-        Optional.empty(),
-        new Lesson.Remarks(found.note(), List.of(), List.of(), 0, found.incident(times)));
+  private Lesson lesson(ScaleUps scaleUps, ResponseTimes times, OptionalDouble cpuPercent) {
+    PlanningContext context = scaleUps.context();
+    SlowResponses.Finding found =
+        new SlowResponses(context, times, learned.slowResponses()).judge(scaleUps, cpuPercent);
+    Lesson lesson =
+        new Lesson(
+            learned.with(found.next()),
+            RequestNeed.unlearned(context.parameters()),
+            List.of(Floor.ofSlowResponses(found.minReplicas())),
+            found.quality(),
+            Optional.empty(),
+            new Lesson.Remarks(found.note(), List.of(), List.of(), 0, found.incident(times)));
+    Trial.Reading now =
+        new Trial.Reading(
+            context.now().getEpochSecond(),
+            scaleUps.fleet().running(),
+            times.requestsPerSecond(),
+            1);
+    return scaleUps.addedTo(lesson, found.trial(), now, false);
   }
 }

@@ -16,6 +16,7 @@ import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.demand.InvalidCapacityException;
 import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.reason.CpuReason;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
 import io.productify.optimizer.plan.safety.Floor;
@@ -108,12 +109,10 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
     PlanningParameters parameters = read.context.parameters();
     LearnedCpu known = learned.cpu();
     Saturation.Look use = Saturation.Look.of(read.cpu);
+    ScaleUps scaleUps = new ScaleUps(read.context, read.fleet, learned.safety());
+    double work = use.cores() * use.replicas();
     Saturation saturation =
-        known
-            .saturation()
-            .after(
-                use,
-                ReplicaResources.situation(read.context, read.fleet, use.cores() * use.replicas()));
+        known.saturation().after(use, ReplicaResources.situation(scaleUps, work));
     boolean observed = read.context.request().reported().observed();
     double request = read.cpu.usable(read.request);
     // Plans keep replicas below the ceiling, so their history would lower it day by day.
@@ -130,7 +129,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             new Ceiling.Typed(parameters.maxCpuShare(), target),
             ceilingCores,
             request,
-            saturation.limit(read.cpu));
+            saturation.limit(read.cpu) * (read.cpu.highestShare() / Ceiling.LIMIT_SHARE));
     double idle = IdleUse.after(known.idleCores(), read.cpu, ceiling.cores());
     boolean first = known.firstCount() == 0 && ceilingCores == 0 && !observed;
     LearnedCpu next =
@@ -141,19 +140,24 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
         new CpuNeed(
             read.cpu,
             new CpuFigures(unit, read.load.latest(), read.cpu.warmCores(), idle, ceiling));
-    return new Lesson(
+    Lesson lesson =
+        new Lesson(
             learned.with(startup(read.context, read.cpu), learned.capacity()).with(next),
             need,
-            floors(read, next, ceiling),
+            floors(read, next, ceiling, scaleUps),
             saturation.hidesLoad(use) ? DataQuality.SATURATED : DataQuality.COMPLETE,
             Optional.empty(),
             new Lesson.Remarks(
                 Optional.empty(),
-                saturation.remark(use).stream().toList(),
+                Stream.concat(
+                        CpuReason.ofTheBusiest(read.cpu).stream(), saturation.remark(use).stream())
+                    .toList(),
                 List.of(),
                 0,
-                Incident.of(saturation, use, Incident.cpuLimit(saturation.limit(read.cpu), unit))))
-        .holdingAVanishedLoad(
+                Incident.of(saturation, use, Incident.cpuLimit(saturation.limit(read.cpu), unit))));
+    return scaleUps
+        .addedTo(lesson, saturation.test().trial(), use.reading(work), false)
+        .withFloorsOfTheLoad(
             read.context, need.limited(read.fleet), need.work(read.load), Double.POSITIVE_INFINITY);
   }
 
@@ -164,7 +168,8 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             context.request().counts().current(), cpu.ready(), context.now().getEpochSecond(), 0);
   }
 
-  private static List<Floor> floors(Read read, LearnedCpu next, Ceiling ceiling) {
+  private static List<Floor> floors(
+      Read read, LearnedCpu next, Ceiling ceiling, ScaleUps scaleUps) {
     Fleet fleet = read.fleet;
     Saturation.Look use = Saturation.Look.of(read.cpu);
     int full = next.saturation().hidesLoad(use) ? fleet.withPending() : 0;
@@ -177,7 +182,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             Stream.of(Floor.ofTheFirstDay(fleet)).filter(any -> guessed),
             Stream.of(
                 Floor.ofAFullResource(
-                    Math.max(full, read.context.inOneOrder(next.saturation().replicas(), fleet)),
+                    Math.max(full, scaleUps.floor(next.saturation().test().replicas())),
                     use.limit()),
                 Floor.ofTheCeiling(
                     next.idleCores() < ceiling.cores()

@@ -2,12 +2,16 @@ package io.productify.optimizer.plan.reason;
 
 import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.cpu.CpuFigures;
+import io.productify.optimizer.learn.cpu.CpuWindow;
+import java.util.Optional;
 
 /**
  * The sentence that explains the replicas for CPU: {@code 12.4 cores now, steady (upper 13.1): 8
  * replicas of 2.00 cores, at 78 % now and at most 90 % (max_cpu_utilization)}.
  */
 public final class CpuReason {
+
+  private static final double NOTABLE_IMBALANCE = 1.15;
 
   private CpuReason() {}
 
@@ -67,6 +71,16 @@ public final class CpuReason {
 
   private static long percent(Ceiling ceiling, double cores) {
     return Math.round(ceiling.percentOf(cores));
+  }
+
+  /** Names the busiest replica, if it would be near its limit before the mean one. */
+  public static Optional<String> ofTheBusiest(CpuWindow cpu) {
+    double imbalance = cpu.imbalance();
+    return imbalance >= NOTABLE_IMBALANCE && Double.isFinite(cpu.limit())
+        ? Optional.of(
+            "the busiest replica uses %s times the mean CPU, and must stay below its limit"
+                .formatted(Figures.plain(imbalance)))
+        : Optional.empty();
   }
 
   /**

@@ -81,6 +81,10 @@ public enum Cause {
       "requests took more CPU at this time on earlier days",
       "",
       "The replicas for [recurring work](capacity.md#measured-utilization) come before it."),
+  ROLLOUT(
+      "new replicas of the rollout may be slow at first",
+      "",
+      "On Kubernetes a [rollout](safety-rules.md#floors) gets a quarter more replicas than its load needs."),
   MEMORY(
       "fewer might use over 90 %% of their memory",
       "", "A higher memory limit would [allow fewer](safety-rules.md#replicas-that-die)."),
@@ -112,6 +116,19 @@ public enum Cause {
       "Look for a bug or a failing dependency",
       "Replicas were added, and the harm went on.",
       "20 % of the requests fail"),
+  CONTENTION(
+      "more replicas lowered the throughput",
+      "Look for locks or a connection limit",
+      "The replicas compete for something that they share, so the count [stays below that of the scale-up](capacity.md#when-more-replicas-make-it-worse)."),
+  OUTAGE(
+      "most requests fail at saturated replicas, so none is removed",
+      "Look for retries or a stalled dependency",
+      "The count falls again once half of the requests succeed, or the replicas have room."),
+  RETRY_STORM(
+      "%s, and retries seem to overload even the maximum",
+      "Shed load or pause the retries",
+      "Far more requests come than before, and fewer succeed. [Scaling cannot end this](../how-to/runbook.md#productifyretrystorm).",
+      "94 % of the requests fail"),
   HARM_AT_MAXIMUM(
       "%s, and that is the maximum",
       "Raise it",

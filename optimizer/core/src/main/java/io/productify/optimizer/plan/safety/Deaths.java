@@ -1,6 +1,7 @@
 package io.productify.optimizer.plan.safety;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.Backoff;
 import io.productify.optimizer.learn.capacity.Cap;
 import io.productify.optimizer.plan.safety.KnownGoodCounts.Count;
 import java.util.List;
@@ -12,15 +13,18 @@ import java.util.stream.Stream;
  * die of it too. Immutable.
  *
  * <pre>
- * a replica dies                            consequence
- * soon after a scale-down                   the count of before comes back
- * at a rate that none has survived before   a cap below that rate
+ * a replica goes                             consequence
+ * soon after a scale-down                    the count of before comes back
+ * at a rate that none has survived before    a cap below that rate, unless it was evicted
+ * again, although the load on it is lower    the cause is not the load: both of these end
  * </pre>
  *
  * @param seen the running replicas of each recent minute, and of the last plan; not saved
  * @param ordered the lowest count of the last answers; not saved
  * @param survived the highest rate that replicas have had for a whole watch without a death
  * @param restored the count that has come back
+ * @param suspected the cap that follows if the platform shows the newest death as a crash; else 0
+ * @param unrelated holds while replicas die whatever their load is, as of their age
  */
 public record Deaths(
     List<Count> seen,
@@ -28,16 +32,22 @@ public record Deaths(
     double survived,
     long diedEpochSecond,
     Count restored,
-    Cap cap) {
+    Cap cap,
+    double suspected,
+    Backoff unrelated) {
   private static final Count NO_COUNT = new Count(0, 1, 0);
 
-  public static final Deaths NONE = new Deaths(List.of(), NO_COUNT, 0, 0, NO_COUNT, Cap.NONE);
+  public static final Deaths NONE =
+      new Deaths(List.of(), NO_COUNT, 0, 0, NO_COUNT, Cap.NONE, 0, Backoff.NONE);
 
   /** Memory follows the load within this time. A restored count stays for as long. */
   private static final int WATCH_SECONDS = 600;
 
   /** An order takes effect within this time. After a longer pause, others may have scaled. */
   private static final int ORDER_SECONDS = 120;
+
+  /** Deaths with a shorter gap may have one cause. */
+  private static final int RECURRING_SECONDS = 3600;
 
   /** A cap is at most this share of the deadly rate, unless replicas have survived more. */
   private static final double SAFE_SHARE = 0.8;
@@ -48,6 +58,7 @@ public record Deaths(
    * @param asked those that run or start
    * @param min the lowest count of the limits. At it, the rate is no choice of a plan
    * @param restarted whether the platform has just restarted one in its place
+   * @param mayHaveCrashed false if the platform has series of each replica, and they show no crash
    * @param excused whether somebody else may be stopping replicas, as in a rollout
    */
   public record Look(
@@ -57,9 +68,26 @@ public record Deaths(
       int min,
       double load,
       boolean restarted,
+      boolean mayHaveCrashed,
       boolean excused) {}
 
+  /**
+   * Takes the newest look. The series of a crash come up to two minutes after the count shows it.
+   */
   public Deaths after(Look now) {
+    Deaths next = counted(now);
+    long at = now.epochSecond;
+    return next.suspected > 0 && now.mayHaveCrashed && at - next.diedEpochSecond <= ORDER_SECONDS
+        ? next.with(next.restored, next.cap.lowered(next.suspected, at), 0, next.unrelated)
+        : next;
+  }
+
+  private Deaths with(Count count, Cap limit, double suspicion, Backoff otherCause) {
+    return new Deaths(
+        seen, ordered, survived, diedEpochSecond, count, limit, suspicion, otherCause);
+  }
+
+  private Deaths counted(Look now) {
     long at = now.epochSecond;
     List<Count> recent =
         seen.stream()
@@ -67,7 +95,15 @@ public record Deaths(
             .toList();
     Count newest = new Count(now.running, now.load, at);
     Deaths next =
-        new Deaths(appended(recent, newest), ordered, survived, diedEpochSecond, restored, cap);
+        new Deaths(
+            appended(recent, newest),
+            ordered,
+            survived,
+            diedEpochSecond,
+            restored,
+            cap,
+            suspected,
+            unrelated);
     if (recent.isEmpty() || now.excused) {
       return next;
     }
@@ -76,13 +112,26 @@ public record Deaths(
         at - last.epochSecond() <= ORDER_SECONDS
             && now.running < Math.min(last.replicas(), Math.max(ordered.replicas(), now.asked));
     if (vanished || now.restarted) {
-      return next.died(recent, at, now.min);
+      // Replicas have about the same load, so many would die of it at once.
+      boolean few = 3 * now.running > 2 * now.asked;
+      return unrelated.holds(at) && few ? next.ofAnotherCause(at) : next.died(recent, at, now.min);
     }
     boolean watched =
         recent.size() < seen.size() && recent.size() > 1 && !isRecent(diedEpochSecond, at);
     double lasting = watched ? recent.stream().mapToDouble(Deaths::rate).min().orElse(0) : 0;
     return new Deaths(
-        next.seen, ordered, Math.max(survived, lasting), diedEpochSecond, restored, cap);
+        next.seen,
+        ordered,
+        Math.max(survived, lasting),
+        diedEpochSecond,
+        restored,
+        cap,
+        suspected,
+        unrelated);
+  }
+
+  private Deaths ofAnotherCause(long at) {
+    return with(NO_COUNT, Cap.NONE, 0, new Backoff(at, RECURRING_SECONDS));
   }
 
   private static List<Count> appended(List<Count> counts, Count newest) {
@@ -118,6 +167,16 @@ public record Deaths(
         !since.isEmpty()
             && deadly > KnownGoodCounts.SAME_LOAD * survived
             && (removed || (survived > 0 && last.replicas() > min));
+    boolean settled =
+        at - Math.max(restored.epochSecond(), cap.backoff().sinceEpochSecond())
+            >= WATCH_SECONDS / 2;
+    if (!since.isEmpty()
+        && !removed
+        && !untried
+        && settled
+        && at - diedEpochSecond < RECURRING_SECONDS) {
+      return ofAnotherCause(at);
+    }
     double safe = Math.max(survived, last.load() / Math.max(1, before));
     double limit = Math.max(survived, Math.min(SAFE_SHARE * deadly, (safe + deadly) / 2));
     // A second death at a rate that was survived is no chance, so that rate must be earned again.
@@ -127,7 +186,9 @@ public record Deaths(
         removed && !untried ? 0 : survived,
         at,
         removed && deadly > 0 ? new Count(before, last.load(), at) : restored,
-        untried ? cap.lowered(limit, at) : cap);
+        cap,
+        untried ? limit : since.isEmpty() ? suspected : 0,
+        Backoff.NONE);
   }
 
   /**
@@ -146,7 +207,14 @@ public record Deaths(
     return open
         ? this
         : new Deaths(
-            seen, new Count(replicas, 1, epochSecond), survived, diedEpochSecond, restored, cap);
+            seen,
+            new Count(replicas, 1, epochSecond),
+            survived,
+            diedEpochSecond,
+            restored,
+            cap,
+            suspected,
+            unrelated);
   }
 
   /** Returns the fewest replicas at a load; 0 if the plan decides. */
@@ -169,6 +237,8 @@ public record Deaths(
         state.number("survived", survived),
         state.whole("at", diedEpochSecond),
         Count.exchange(state, "restored", Stream.of(restored)).findAny().orElse(restored),
-        cap.exchange(state.part("cap")));
+        cap.exchange(state.part("cap")),
+        suspected,
+        unrelated.exchange(state.part("unrelated")));
   }
 }

@@ -33,6 +33,14 @@ public record Floor(int replicas, Correction.Kind kind, Cause cause, String reas
         "requests suffer, and a trial needs them");
   }
 
+  public static Floor ofARollout(int replicas) {
+    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.ROLLOUT);
+  }
+
+  public static Floor ofAnOutage(int replicas) {
+    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.OUTAGE);
+  }
+
   public static Floor ofTheProvenRate(int replicas) {
     return new Floor(
         replicas,

@@ -114,7 +114,9 @@ public record SafePlan(
       /** A changed count was too low for the time until the next order can take effect. */
       NEXT_ORDER,
       /** The answer becomes a minimum, and had replicas that only the assisted autoscaler keeps. */
-      ASSIST
+      ASSIST,
+      /** The plan had more replicas than a scale-up that lowered the throughput allows. */
+      CONTENTION
     }
   }
 

@@ -33,6 +33,18 @@ class ShownCapacityTest {
   }
 
   @Test
+  void thePeakOfAStallIsForgottenAfterADayOfFastResponses() {
+    ShownCapacity stalled =
+        ShownCapacity.NONE.at(5).with(new Served(16, 4)).with(new Served(12, 60)).aged(1000);
+    ShownCapacity recovered = stalled.at(0.25).aged(50_000);
+
+    assertThat(recovered.rate(0.5, 1)).isBetween(9.5, 9.7);
+    assertThat(recovered.aged(90_000).rate(0.5, 1)).isEqualTo(6);
+    assertThat(recovered.aged(90_000).rate(0.25, 1)).isEqualTo(12);
+    assertThat(stalled.aged(90_000).workers()).as("while responses stay slow").isEqualTo(60);
+  }
+
+  @Test
   void aHistoryThatWasFullEachAfternoonGetsRoom() {
     assertThat(of(i -> i > 900 && i < 1000 ? 18 : 15).usualRate().orElseThrow())
         .isBetween(11.8, 12.2);

@@ -10,11 +10,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The load is 100 requests/s, and a plan comes every 30 s. */
 class DeathsTest {
   private Deaths deaths = Deaths.NONE;
+  private boolean mayHaveCrashed = true;
   private long now = 1_000_000;
 
   private void look(int running, boolean restarted, boolean excused) {
     now += 30;
-    deaths = deaths.after(new Deaths.Look(now, running, running, 2, 100, restarted, excused));
+    deaths =
+        deaths.after(
+            new Deaths.Look(now, running, running, 2, 100, restarted, mayHaveCrashed, excused));
   }
 
   private void order(int replicas, int minutes) {
@@ -51,6 +54,48 @@ class DeathsTest {
 
     assertThat(restored.floor(100, now + 1800)).isEqualTo(13);
     assertThat(restored.floor(100, now + 3600)).isZero();
+  }
+
+  @Test
+  void anEvictionUndoesAScaleDownForTenMinutesAndSetsNoCap() {
+    mayHaveCrashed = false;
+    order(16, 15);
+    order(10, 3);
+    look(9, false, false);
+    assertThat(deaths.floor(100, now)).isEqualTo(16);
+
+    order(16, 11);
+    assertThat(deaths.floor(100, now)).isZero();
+  }
+
+  @Test
+  void aCrashWhoseSeriesComeLateStillSetsTheCap() {
+    mayHaveCrashed = false;
+    order(16, 15);
+    order(10, 3);
+    look(9, false, false);
+    mayHaveCrashed = true;
+    order(16, 1);
+
+    assertThat(deaths.cap().at(now)).isEqualTo(8);
+  }
+
+  @Test
+  void aDeathWithMoreReplicasEndsTheCapUntilManyDieAtOnce() {
+    order(16, 15);
+    order(10, 3);
+    look(9, false, false);
+    order(16, 8);
+    look(15, false, false);
+    assertThat(deaths.floor(100, now)).isZero();
+
+    order(16, 2);
+    order(9, 3);
+    look(8, false, false);
+    assertThat(deaths.floor(100, now)).isZero();
+
+    deaths = deaths.after(new Deaths.Look(now + 30, 5, 9, 2, 100, false, true, false));
+    assertThat(deaths.floor(100, now + 30)).isEqualTo(16);
   }
 
   @Test

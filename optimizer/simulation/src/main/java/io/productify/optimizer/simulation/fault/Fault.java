@@ -71,7 +71,13 @@ public enum Fault {
   RESIZE,
 
   /** Each replica uses so many cores more without any request, as in a busy loop. */
-  BUSY_LOOP;
+  BUSY_LOOP,
+
+  /**
+   * More replicas than this contend for a database. Workers of a queue then finish fewer items in
+   * all, and each further replica of a service fails a twentieth of the requests.
+   */
+  CONTENTION;
 
   /** Returns the kinds that need no queue. */
   public static Set<Fault> ofAnyLoad() {

@@ -63,9 +63,14 @@ public final class CpuScrapes {
     this.pods = new Pods(setup.profile, nomad ? 0 : LINGER_SECONDS);
   }
 
-  /** Takes the use of a step that has ended. */
-  public void count(List<CpuProfile.Use> uses, int startingReplicas, long epochSecond) {
-    pods.count(uses, startingReplicas, epochSecond);
+  /**
+   * Takes the use of a step that has ended.
+   *
+   * @param crashed whether the replicas that have gone in it were killed, and not removed
+   */
+  public void count(
+      List<CpuProfile.Use> uses, int startingReplicas, boolean crashed, long epochSecond) {
+    pods.count(uses, startingReplicas, crashed, epochSecond);
   }
 
   Sample sample(long now, double measuredShare, double size, double memoryShare) {

@@ -23,7 +23,7 @@ final class Pods {
    */
   record Seen(Run run, CpuProfile.Use use, double ready, double size) {}
 
-  private record Removed(Seen last, long epochSecond) {}
+  private record Removed(Seen last, long epochSecond, boolean crashed) {}
 
   private final CpuProfile profile;
   private final int lingerSeconds;
@@ -41,7 +41,7 @@ final class Pods {
   }
 
   /** Takes the use of a step that has ended. */
-  void count(List<CpuProfile.Use> uses, int startingReplicas, long epochSecond) {
+  void count(List<CpuProfile.Use> uses, int startingReplicas, boolean crashed, long epochSecond) {
     List<Seen> left = new ArrayList<>(serving);
     List<CpuProfile.Use> added = new ArrayList<>();
     serving = new ArrayList<>();
@@ -56,7 +56,7 @@ final class Pods {
               },
               () -> added.add(use));
     }
-    left.forEach(old -> removed.add(new Removed(old, epochSecond)));
+    left.forEach(old -> removed.add(new Removed(old, epochSecond, crashed)));
     removed.removeIf(
         old -> epochSecond - old.epochSecond >= profile.drainSeconds() + lingerSeconds);
     added.forEach(
@@ -99,7 +99,7 @@ final class Pods {
               profile.drainSeconds() > 0
                   ? new CpuProfile.Use(old.last.use.readyAt(), profile.idleCores(), 0)
                   : old.last.use,
-              there,
+              old.crashed ? 0 : there,
               there));
     }
     for (int i = 1; i <= profile.namesakes(); i++) {

@@ -57,8 +57,12 @@ final class Balancer {
   private Optional<Replica> next(List<Replica> serving) {
     do {
       turn = turn + 1 < serving.size() + dead.size() ? turn + 1 : 0;
-    } while (turn < serving.size() && isSkipped(serving.get(turn)));
+    } while (turn < serving.size() && (isSkipped(serving.get(turn)) || isInAQuietZone()));
     return turn < serving.size() ? Optional.of(serving.get(turn)) : Optional.empty();
+  }
+
+  private boolean isInAQuietZone() {
+    return profile.busyZone > 1 && turn % 3 != 0 && random.nextDouble() * profile.busyZone > 1;
   }
 
   private boolean isSkipped(Replica replica) {

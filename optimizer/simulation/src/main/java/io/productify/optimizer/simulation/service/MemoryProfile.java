@@ -6,9 +6,15 @@ package io.productify.optimizer.simulation.service;
  * @param idleShare its use without a request
  * @param deadlyRate the requests per second at which it reaches the limit; infinite if it does not
  *     rise
+ * @param lifeSeconds the mean age at which a leak kills it, whatever its load; infinite without one
  */
-public record MemoryProfile(double idleShare, double deadlyRate) {
+public record MemoryProfile(double idleShare, double deadlyRate, double lifeSeconds) {
   private static final double LAG_SECONDS = 120;
+
+  /** Creates a memory without a leak. */
+  public MemoryProfile(double idleShare, double deadlyRate) {
+    this(idleShare, deadlyRate, Double.POSITIVE_INFINITY);
+  }
 
   /** Returns a share after some seconds at a rate. */
   double after(double share, double rate, int seconds) {

@@ -105,6 +105,8 @@ public final class QueueService implements SimulatedService {
                 * worker.noise.factor(NoiseProfile.Of.WORK, setup.seed(), epochSecond)
                 / events.amount(Fault.RELEASE, epochSecond).orElse(1)
             + events.amount(Fault.SLOW_DEPENDENCY, epochSecond).orElse(0);
+    double contending = ready / events.amount(Fault.CONTENTION, epochSecond).orElse(ready);
+    itemSeconds *= contending > 1 ? contending * Math.sqrt(contending) : 1;
     double slots = Math.max(0, ready * worker.workers - (isKafka() ? 0 : longItems));
     double pace =
         (1 - events.amount(Fault.FAILING_DEPENDENCY, epochSecond).orElse(0))

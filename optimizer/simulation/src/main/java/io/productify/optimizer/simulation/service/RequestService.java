@@ -70,6 +70,7 @@ public final class RequestService implements SimulatedService {
             * events.amount(Fault.SURGE, epochSecond).orElse(1)
             * work.noise(NoiseProfile.Of.LOAD, epochSecond);
     work.beginStep(events, epochSecond, seconds, rate);
+    work.contend(ready - events.amount(Fault.CONTENTION, epochSecond).orElse(ready));
     stopNewest(
         (int) events.begun(Fault.REPLICA_CRASH, epochSecond, seconds), begin, HEALTH_CHECK_SECONDS);
     stopNewest(serving.size() - ready, begin, profile.dropSeconds);
@@ -103,7 +104,10 @@ public final class RequestService implements SimulatedService {
     serving.forEach(replica -> replica.endStep(seconds));
     DoubleSummaryStatistics worked =
         serving.stream().mapToDouble(Replica::recentWork).summaryStatistics();
-    List<Replica> dead = serving.stream().filter(replica -> replica.memoryShare() >= 1).toList();
+    List<Replica> dead =
+        serving.stream()
+            .filter(replica -> replica.memoryShare() >= 1 || hasLeaked(replica, end, seconds))
+            .toList();
     vitals =
         new Vitals(
             worked.getMax() / worked.getAverage(),
@@ -118,6 +122,14 @@ public final class RequestService implements SimulatedService {
             dead.size());
     serving.removeAll(dead);
     dead.forEach(replica -> stop(replica, end, HEALTH_CHECK_SECONDS));
+  }
+
+  /** Ages are spread evenly, so the oldest replica dies once in each share of a life. */
+  private boolean hasLeaked(Replica replica, double now, int seconds) {
+    double gap =
+        profile.memory.map(MemoryProfile::lifeSeconds).orElse(Double.POSITIVE_INFINITY)
+            / serving.size();
+    return replica.equals(serving.get(0)) && now % gap < seconds;
   }
 
   @Override

@@ -32,6 +32,7 @@ public final class ServiceProfile {
   Optional<MemoryProfile> memory = Optional.empty();
   boolean worksForLeftClients;
   double speedSpread;
+  double busyZone = 1;
   double weightSpread;
   double sessionSeconds;
   Optional<CpuProfile> cpu = Optional.empty();
@@ -180,6 +181,14 @@ public final class ServiceProfile {
   /** Lets the proxy give a replica up to a share more or fewer requests than the mean. */
   public ServiceProfile uneven(double share) {
     weightSpread = share;
+    return this;
+  }
+
+  /**
+   * Gives every third replica a multiple of the others' requests, as in a zone with more clients.
+   */
+  public ServiceProfile busyZone(double multiple) {
+    busyZone = multiple;
     return this;
   }
 

@@ -11,6 +11,7 @@ final class Work {
 
   private static final double COLD_FACTOR = 3;
   private static final double COSTLY_FACTOR = 20;
+  private static final double CONTENDING_SHARE = 0.05;
 
   private final ServiceProfile profile;
   private final SplittableRandom random;
@@ -58,6 +59,11 @@ final class Work {
         profile.errorShare * noise(NoiseProfile.Of.ERRORS, now)
             + events.mean(Fault.FAILING_DEPENDENCY, now, seconds);
     spent = 0;
+  }
+
+  /** Fails more requests of this step for each replica that the database has no connections for. */
+  void contend(double surplusReplicas) {
+    failing += Math.max(0, surplusReplicas) * CONTENDING_SHARE;
   }
 
   int workers() {

@@ -200,6 +200,7 @@ record World(
       case LONG_ITEMS -> draw.of(1, 3);
       case HELD_ITEMS, LEFT_TOPIC -> sizes.peak * draw.of(0.1, 0.5);
       case HOT_PARTITION -> draw.of(0.05, 0.1, 0.3);
+      case CONTENTION -> draw.of(4, 14);
       case PURGE,
           FULL_CLUSTER,
           REFUSED_ORDERS,

@@ -1,31 +1,28 @@
 package io.productify.optimizer.learn.pool.trial;
 
 import io.productify.optimizer.learn.Checkpoint;
-import io.productify.optimizer.learn.capacity.Backoff;
+import io.productify.optimizer.learn.capacity.Allowance;
 import io.productify.optimizer.learn.capacity.Cap;
 import io.productify.optimizer.learn.capacity.Conditions;
+import io.productify.optimizer.learn.capacity.ScaleUpTest;
 import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.pool.PoolWindow;
 import io.productify.optimizer.learn.pool.Served;
 
 /**
- * Answers replicas that look full. They hide how much they lack, so a {@link Trial} doubles the
- * count, round after round, until the counted load stops growing. Immutable.
+ * Answers replicas that look full. A {@link ScaleUpTest} runs until the counted load stops growing.
+ * Immutable.
  *
- * @param trial the last round
- * @param sign what has begun it
+ * @param sign what has begun its last round
  * @param before the work of a replica then
  * @param badShare of the requests then
- * @param inVain the time for which full replicas get no further trial
  * @param steady the busy workers of all replicas that have rested and hidden nothing, as under a
  *     load test
  */
-public record FullPool(
-    Trial trial, Sign sign, Served before, double badShare, Backoff inVain, Cap steady) {
+public record FullPool(ScaleUpTest test, Sign sign, Served before, double badShare, Cap steady) {
   public static final FullPool NONE =
-      new FullPool(Trial.NONE, Sign.NONE, Served.NONE, 0, Backoff.NONE, Cap.NONE);
+      new FullPool(ScaleUpTest.NONE, Sign.NONE, Served.NONE, 0, Cap.NONE);
 
-  private static final int GROWTH = 2;
   private static final int FIRST_HOLD_SECONDS = 600;
 
   /** Errors vary by themselves, so they count as relieved only below this share. */
@@ -57,55 +54,71 @@ public record FullPool(
    * @param replicas those whose work the newest rates show
    * @param each the work of one of them
    * @param grows whether the counted load still grows
-   * @param most the highest count that the limits allow
    * @param patienceSeconds time in which new replicas must help
    */
   public record Look(
       long epochSecond,
       Sign sign,
       int replicas,
-      int running,
       Served each,
       double badShare,
       boolean grows,
-      int most,
+      Allowance allowed,
       int patienceSeconds) {
     double load() {
       return each.rate() * replicas;
     }
+
+    public Trial.Reading reading() {
+      return new Trial.Reading(epochSecond, replicas, load(), 1);
+    }
   }
 
-  /** Judges the open round, or ends a verdict whose state is over. */
+  /** Evaluates the open round, or ends the backoff when the saturation ends or the load grows. */
   public FullPool judged(Look now) {
+    Trial trial = test.trial();
     if (!trial.isOpen()) {
       boolean over =
           now.sign == Sign.NONE || PoolWindow.exceeds(now.load(), (1 + SAME_WORKERS) * load());
-      return over ? new FullPool(trial, sign, before, badShare, Backoff.NONE, steady) : this;
+      return over ? with(test.resumed()) : this;
     }
-    if (sign == Sign.FAILING && now.sign == Sign.NONE && now.running <= trial.from()) {
-      return with(trial.ended(Trial.Result.PASSED, trial.to(), now.epochSecond));
+    if (sign == Sign.FAILING && now.sign == Sign.NONE && now.allowed.running() <= trial.from()) {
+      return with(test.with(trial.ended(Trial.Result.PASSED, trial.to(), now.epochSecond)));
     }
     if (sign == Sign.BUSY
         && now.sign == Sign.BUSY
-        && now.running == trial.from()
+        && now.allowed.running() == trial.from()
         && !trial.isOverdue(now.epochSecond, now.patienceSeconds)) {
       // The first look may have covered only a part of the harm.
-      Trial.Reading reading = new Trial.Reading(now.epochSecond, now.replicas, now.load(), 1);
-      return new FullPool(
-          trial.since(reading).after(reading, 0, now.patienceSeconds),
-          sign,
-          now.each,
-          badShare,
-          inVain,
-          steady);
+      Trial waiting = trial.since(now.reading()).after(now.reading(), 0, now.patienceSeconds);
+      return new FullPool(test.with(waiting), sign, now.each, badShare, steady);
     }
+    Trial next = evaluated(trial, now);
+    boolean useless = next.result() == Trial.Result.IN_VAIN && sign != Sign.FAILING;
+    boolean hidNothing = next.hasHelped() && sign == Sign.RESTING && !hasGrown(now);
+    return new FullPool(
+        new ScaleUpTest(
+            next,
+            useless ? test.backoff().doubled(now.epochSecond, FIRST_HOLD_SECONDS) : test.backoff()),
+        sign,
+        before,
+        badShare,
+        hidNothing
+            ? new Cap(0, steady.backoff()).lowered(before.workers() * trial.from(), now.epochSecond)
+            : steady);
+  }
+
+  private Trial evaluated(Trial trial, Look now) {
     double left =
         sign == Sign.FAILING
             ? (now.badShare < RELIEVED * badShare ? 0 : 1)
             : now.each.workers() / before.workers();
-    // A harm that has grown meanwhile hides the help, so only an unchanged load shows that there is
+    boolean fallsShort = now.sign != Sign.NONE && now.load() < load();
+    // A load that has changed meanwhile hides the help, so only an unchanged one shows that there
+    // is
     // none.
-    boolean moved = sign.hidesRequests() && Math.abs(now.load() - load()) > SAME_LOAD * load();
+    boolean moved =
+        sign.hidesRequests() && !fallsShort && Math.abs(now.load() - load()) > SAME_LOAD * load();
     boolean lacksMore = now.sign != Sign.NONE && hasGrown(now);
     int settling = lacksMore ? 0 : now.grows ? now.patienceSeconds : Conditions.SETTLING_SECONDS;
     // New replicas add to the load before they are known to serve.
@@ -115,49 +128,38 @@ public record FullPool(
             new Trial.Reading(now.epochSecond, now.replicas, load, moved ? 0 : left),
             settling,
             now.patienceSeconds);
-    boolean useless = next.result() == Trial.Result.IN_VAIN && sign != Sign.FAILING;
-    boolean hidNothing = next.hasHelped() && sign == Sign.RESTING && !hasGrown(now);
-    return new FullPool(
-        next,
-        sign,
-        before,
-        badShare,
-        useless ? inVain.doubled(now.epochSecond, FIRST_HOLD_SECONDS) : inVain,
-        hidNothing
-            ? new Cap(0, steady.backoff()).lowered(before.workers() * trial.from(), now.epochSecond)
-            : steady);
+    // Busy replicas may be cold, or have collapsed under retries.
+    boolean conclusive =
+        now.sign.hidesRequests()
+            ? !next.isOpen() && !Trial.mostFail(now.badShare)
+            : now.badShare > badShare && !Trial.mostFail(badShare);
+    return fallsShort && conclusive ? next.unlessWorse(now.reading()) : next;
   }
 
-  /** Begins a round if the replicas look full, and none is open. */
+  /**
+   * Begins a round if the replicas look full. Those of an ineffective one stay while most requests
+   * fail, and are not doubled again.
+   */
   public FullPool begun(Look now) {
-    int to = Math.min(now.most, GROWTH * now.replicas);
-    return now.sign == Sign.NONE
-            || trial.isOpen()
-            || inVain.holds(now.epochSecond)
-            || to <= now.running
-        ? this
-        : new FullPool(
-            new Trial(new Trial.Reading(now.epochSecond, now.replicas, now.load(), 1), to),
-            now.sign,
-            now.each,
-            now.badShare,
-            inVain,
-            steady);
+    boolean kept =
+        Trial.mostFail(now.badShare)
+            && test.trial().result() == Trial.Result.IN_VAIN
+            && now.replicas > test.trial().from();
+    ScaleUpTest next =
+        now.sign == Sign.NONE || kept ? test : test.begun(now.reading(), now.allowed);
+    return next.equals(test) ? this : new FullPool(next, now.sign, now.each, now.badShare, steady);
   }
 
-  /** Full replicas that die leave the others fuller, so their round doubles once more at once. */
-  public FullPool afterADeath(int most) {
-    return trial.isOpen() && sign.hidesRequests()
-        ? with(trial.raisedTo(Math.min(most, GROWTH * GROWTH * trial.from())))
-        : this;
+  public FullPool afterADeath(Allowance allowed) {
+    return sign.hidesRequests() ? with(test.afterADeath(allowed)) : this;
   }
 
-  private FullPool with(Trial next) {
-    return new FullPool(next, sign, before, badShare, inVain, steady);
+  private FullPool with(ScaleUpTest next) {
+    return new FullPool(next, sign, before, badShare, steady);
   }
 
   private double load() {
-    return before.rate() * trial.from();
+    return before.rate() * test.trial().from();
   }
 
   /** Tells whether more requests are counted than before the last round. */
@@ -170,18 +172,12 @@ public record FullPool(
     return Math.abs(workers / steady.at(epochSecond) - 1) < SAME_WORKERS;
   }
 
-  /** Returns the count that is tried; 0 without a trial. */
-  public int replicas() {
-    return trial.isOpen() ? trial.to() : 0;
-  }
-
   FullPool exchange(Checkpoint state) {
     return new FullPool(
-        trial.exchange(state.part("trial")),
+        test.exchange(state),
         state.choice("sign", sign),
         before.exchange(state.part("before")),
         state.number("bad_share", badShare),
-        inVain.exchange(state.part("in_vain")),
         steady.exchange(state.part("steady")));
   }
 }

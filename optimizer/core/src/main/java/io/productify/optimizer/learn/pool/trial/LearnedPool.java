@@ -34,9 +34,9 @@ public record LearnedPool(
    */
   public LearnedPool after(FullPool.Look now) {
     FullPool judged = full.judged(now);
-    boolean helped = full.trial().isOpen() && judged.trial().hasHelped();
-    boolean failed = full.trial().isOpen() && full.sign() == FullPool.Sign.FAILING;
-    if (failed && judged.trial().result() == Trial.Result.IN_VAIN) {
+    boolean helped = full.test().isOpen() && judged.test().trial().hasHelped();
+    boolean failed = full.test().isOpen() && full.sign() == FullPool.Sign.FAILING;
+    if (failed && judged.test().trial().result() == Trial.Result.IN_VAIN) {
       return new LearnedPool(shown, begun, recalled, judged, bad.asUsual(now.epochSecond()), cap);
     }
     Served before = full.before();
@@ -58,7 +58,13 @@ public record LearnedPool(
         recalled,
         judged.begun(now),
         bad,
-        lacked ? cap.lowered(safeRate(now.each()), now.epochSecond()) : cap);
+        lacked
+            ? cap.after(
+                safeRate(now.each()),
+                waited,
+                full.test().trial().before().epochSecond(),
+                now.epochSecond())
+            : cap);
   }
 
   /** A dependency may have recovered by chance, so a cap takes at most half of the capacity. */
@@ -88,8 +94,8 @@ public record LearnedPool(
         shown.usual(),
         begun,
         recalled,
-        full.replicas(),
-        full.inVain(),
+        full.test().replicas(),
+        full.test().backoff(),
         bad.usual(),
         cap);
   }
