@@ -151,7 +151,7 @@ class DecisionMetricsTest {
         (int)
             meters.getMeters().stream().filter(m -> "news".equals(m.getId().getTag("app"))).count();
     assertThat(meters.getMeters()).hasSize(series + ofOne);
-    assertThat(ofOne).as("as docs/reference/exported-metrics.md says").isEqualTo(40);
+    assertThat(ofOne).as("as docs/reference/exported-metrics.md says").isEqualTo(41);
   }
 
   @Test
