@@ -103,7 +103,7 @@ record Baseline(
   }
 
   private static boolean isSpike(Sample sample, Knee knee) {
-    return knee.queues(sample) && !knee.breaksPromise(sample);
+    return knee.queues(sample) && !knee.violatesSlo(sample);
   }
 
   private static boolean isBurst(Sample sample, Knee knee) {

@@ -12,27 +12,28 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Sorts samples into evidence for the {@link LearnedReplica}, and runs its experiments.
+ * Updates the {@link LearnedReplica} from samples of requests, and runs the scale-up and scale-down
+ * tests. {@code docs/contributing/learning.md} has the diagram.
  *
  * <pre>
- * a sample shows                                consequence
- * harm that a {@link Verdict} explains          nothing
- * harm that starts or stops may explain         nothing
- * a short harm within the service's noise       nothing
- * other harm                                    a {@link Shortage}: more replicas are tried
- * work that these replicas may not have done    nothing
- * anything else                                 it joins a window of two minutes, which teaches
+ * a sample shows                                     consequence
+ * degradation that a {@link Verdict} explains        none
+ * degradation that starts or stops may explain       none
+ * short degradation within the service's noise       none
+ * other degradation                                  a {@link Shortage} starts a scale-up test
+ * work that these replicas may not have done         none
+ * anything else                                      it joins a two-minute window that updates the estimate
  * </pre>
  *
- * <p>After a healthy window a {@link Probe} may try fewer replicas. Not thread-safe; each request
+ * <p>After a healthy window a {@link Probe} may test fewer replicas. Not thread-safe; each request
  * works on a copy.
  */
 public final class CapacityLearner {
 
-  /** A window with few requests teaches after this time. */
+  /** A window with few requests updates the estimate after this time. */
   private static final int LONG_WINDOW_SECONDS = 600;
 
-  /** If a larger share of the replicas has just started, their response times teach nothing. */
+  /** If a larger share of the replicas has just started, their response times are ignored. */
   private static final double MANY_STARTED = 0.1;
 
   /** A fall of the capacity to this share is named in the reason. */
@@ -46,7 +47,7 @@ public final class CapacityLearner {
 
   private Capacity.Drop drop = new Capacity.Drop(0, 0, false);
 
-  /** The samples since the last lesson. */
+  /** The samples since the last update of the estimate. */
   private Sample window = Sample.NONE;
 
   /** Requests per second that a rate limiter refused in the newest sample. */
@@ -61,7 +62,9 @@ public final class CapacityLearner {
   /** Whether that sample had many requests without work. */
   private boolean free;
 
-  /** Whether utilization showed room for that sample, and it had no severe or lasting harm. */
+  /**
+   * Whether utilization showed room for that sample, and it was not severely or lastingly degraded.
+   */
   private boolean room;
 
   /** The latency and the weight of a slow request that the model has learned with. */
@@ -136,8 +139,8 @@ public final class CapacityLearner {
   }
 
   /**
-   * Begins, unless it has: with a saved capacity, a typed one, or one that keeps the count at this
-   * rate of a replica.
+   * Initializes the estimate if there is none: from a saved capacity, a configured one, or one that
+   * keeps the current count at this rate per replica.
    */
   public void begin(double rate, Conditions conditions, long epochSecond) {
     Objective objective = conditions.objective();
@@ -166,7 +169,7 @@ public final class CapacityLearner {
     slowWeight = weight;
   }
 
-  /** Begins anew with what a history has shown, unless harm was seen since. */
+  /** Bootstraps the estimate from the history, unless requests have degraded since the start. */
   public void recall(PastCapacity earlier, Conditions conditions, long epochSecond) {
     begin(earlier.capacity().requestsPerSecond(), conditions, epochSecond);
     model =
@@ -194,7 +197,7 @@ public final class CapacityLearner {
    * Learns from a sample.
    *
    * @param counted with all refusals
-   * @param turnover the starts and stops that may have harmed it
+   * @param turnover the starts and stops of replicas that may have degraded it
    */
   public Causes observe(Sample counted, Turnover turnover, Conditions conditions) {
     double limitedBefore = limited;
@@ -221,7 +224,7 @@ public final class CapacityLearner {
         forgetEndedErrors(sample, conditions.objective())
             || limitedBefore > Math.max(sample.refused(), 2 * limited);
     if (ends && !shortage.isOpen() && model.knee(conditions.objective()).isDegraded(sample)) {
-      // The sample in which an explained harm ends still has a part of it.
+      // The sample in which an explained degradation ends still contains a part of it.
       window = Sample.NONE;
       return Causes.ofNewest(fullness(counted, conditions) == Fullness.ROOM ? 0 : shedShare, 0);
     }
@@ -232,7 +235,7 @@ public final class CapacityLearner {
   }
 
   /** Drops the verdict, because replicas have reached the limit of a resource since. */
-  public void voidVerdict(long epochSecond) {
+  public void clearVerdict(long epochSecond) {
     verdict = verdict.limited() > 0 ? verdict.onlyOnRefusals() : Verdict.NONE;
     probe = probe.ended(epochSecond);
   }
@@ -243,7 +246,7 @@ public final class CapacityLearner {
     if (allowed.isOpen()
         && contention.hold().holds(epochSecond)
         && verdict.backoff().sinceEpochSecond() <= allowed.before().epochSecond()) {
-      voidVerdict(epochSecond);
+      clearVerdict(epochSecond);
     }
   }
 
@@ -304,7 +307,7 @@ public final class CapacityLearner {
     return Fullness.of(sample, limited, model, conditions.objective());
   }
 
-  /** Returns the requests that replicas were lacking for. */
+  /** Returns the requests that were lost for lack of replicas. */
   private double outsideATrial(Sample sample, Turnover turnover, Conditions conditions) {
     Knee knee = model.knee(conditions.objective());
     double lost = knee.lost(turnover.excusingSlowness(sample));
@@ -315,9 +318,9 @@ public final class CapacityLearner {
                 ? sample.withResponseSeconds(
                     Math.min(sample.responseSeconds(), conditions.waitingSeconds()))
                 : sample);
-    probe = knee.breaksPromise(sample) ? probe.afterLosses() : probe;
-    boolean teaches = teaches(sample, conditions) && !turnover.rollingOut();
-    if (teaches && model.limit().isKnown()) {
+    probe = knee.violatesSlo(sample) ? probe.afterLosses() : probe;
+    boolean showsCapacity = showsCapacity(sample, conditions) && !turnover.rollingOut();
+    if (showsCapacity && model.limit().isKnown()) {
       curve.fit(sample.rate() / model.capacity(), lost / sample.requests(), conditions.objective());
     }
     if (knee.isDegraded(sure)) {
@@ -333,7 +336,7 @@ public final class CapacityLearner {
       window = Sample.NONE;
       return afterHarm(harm, lost, conditions);
     }
-    if (!excused && teaches) {
+    if (!excused && showsCapacity) {
       curve.add(sample, knee.excess(sample), model.capacity());
       learnFromWindow(conditions);
     } else if (knee.isHealthy(window)) {
@@ -342,11 +345,14 @@ public final class CapacityLearner {
     return model.isLight(sample) ? 0 : lost;
   }
 
-  private boolean teaches(Sample sample, Conditions conditions) {
+  private boolean showsCapacity(Sample sample, Conditions conditions) {
     return conditions.measuresRate() && !model.hasFreeRequests(sample);
   }
 
-  /** A window that is neither healthy nor explained by its rate grows, until it shows a harm. */
+  /**
+   * A window that is neither healthy nor explained by its rate keeps growing, until its degradation
+   * is significant.
+   */
   private void learnFromWindow(Conditions conditions) {
     Objective objective = conditions.objective();
     boolean proves = window.requests() >= objective.proofRequests();
@@ -354,15 +360,15 @@ public final class CapacityLearner {
       return;
     }
     forgetEndedErrors(window, objective);
-    LearnedReplica taught = new Proof(window, seeing(conditions)).teach(model);
-    Knee knee = taught.knee(objective);
+    LearnedReplica updated = new Proof(window, seeing(conditions)).update(model);
+    Knee knee = updated.knee(objective);
     served = Optional.of(window).filter(knee::isHealthy);
     probe = knee.isPassed(window) ? probe.ended(window.endEpochSecond()) : probe;
     if (served.isPresent()
-        || !taught.limit().equals(model.limit())
-        || !taught.cap().equals(model.cap())
+        || !updated.limit().equals(model.limit())
+        || !updated.cap().equals(model.cap())
         || window.seconds() > Duration.ofHours(1).toSeconds()) {
-      model = taught;
+      model = updated;
       window = Sample.NONE;
     }
   }
@@ -376,8 +382,8 @@ public final class CapacityLearner {
   }
 
   /**
-   * Noise teaches nothing of the capacity. Small losses count, since a slight shortage has them
-   * too.
+   * Noise does not change the capacity. Its small losses count against the error budget, because a
+   * slight shortage looks the same.
    */
   private double afterHarm(Sample harm, double lost, Conditions conditions) {
     Baseline.Signal signal =
@@ -392,14 +398,14 @@ public final class CapacityLearner {
     return startTrialUnlessExplained(harm, lost, conditions);
   }
 
-  /** Starts a trial, unless a verdict explains the harm or the plan will end it. */
+  /** Starts a scale-up test, unless a verdict explains the degradation or the plan will end it. */
   private double startTrialUnlessExplained(Sample harm, double lost, Conditions conditions) {
     Knee knee = model.knee(conditions.objective());
     boolean probed = probe.replicas() > 0;
     probe = probe.ended(harm.endEpochSecond());
     window = Sample.NONE;
     verdict = free ? verdict : verdict.after(harm, conditions.objective());
-    boolean refuses = knee.breaksPromise(harm) && 2 * harm.refusedShare() > harm.failedShare();
+    boolean refuses = knee.violatesSlo(harm) && 2 * harm.refusedShare() > harm.failedShare();
     if (verdict.explains(harm, knee) || !(conditions.setsCapacity() || refuses)) {
       return 0;
     }
@@ -409,8 +415,8 @@ public final class CapacityLearner {
         mild
             && !model.trustsUtilization(conditions)
             && conditions.setsCapacity()
-            && teaches(harm, conditions)
-            && proof.isTelling(model);
+            && showsCapacity(harm, conditions)
+            && proof.isConclusive(model);
     model = beyondTheKnee ? proof.exceeded(model) : model;
     if (beyondTheKnee && harm.rate() > model.capacity()) {
       curve.add(harm, knee.excess(harm), model.capacity());
@@ -424,7 +430,9 @@ public final class CapacityLearner {
     return 0;
   }
 
-  /** Refusals wait for the verdict, unless the replicas are known to be full. */
+  /**
+   * Refusals are accounted for when the test ends, unless the replicas are known to be saturated.
+   */
   private Causes duringATrial(
       Sample sample, Turnover turnover, double shedShare, Conditions conditions) {
     Knee knee = model.knee(conditions.objective());
@@ -454,14 +462,14 @@ public final class CapacityLearner {
     long since = shortage.first().endEpochSecond();
     Conditions known = seeing(free ? conditions.withoutARate() : conditions);
     Conclusion conclusion = new Conclusion(shortage, limited, model, known);
-    Conclusion.Drawn drawn = conclusion.draw(verdict);
+    Conclusion.Result result = conclusion.draw(verdict);
 
     model = conclusion.learned().following(conditions);
     concluded = shortage.trial();
     shortage = Shortage.NONE;
     window = Sample.NONE;
-    verdict = drawn.verdict();
-    limited = drawn.limited();
+    verdict = result.verdict();
+    limited = result.limited();
     if (model.capacity() < LARGE_FALL * before) {
       // A further fall does not hide the one that the capacity has not recovered from.
       drop =
@@ -470,7 +478,7 @@ public final class CapacityLearner {
               : new Capacity.Drop(since, before, conditions.released());
       curve.clear();
     }
-    return drawn.causes();
+    return result.causes();
   }
 
   /**
@@ -487,9 +495,7 @@ public final class CapacityLearner {
     return conclude(conditions);
   }
 
-  /**
-   * Leaves the requests so far out of what a trial will book, because nothing was promised them.
-   */
+  /** Keeps the requests so far out of the error budget, because the SLO did not apply to them. */
   public void forgetLosses() {
     shortage = shortage.with(Losses.NONE);
   }
@@ -581,12 +587,14 @@ public final class CapacityLearner {
     return concluded;
   }
 
-  /** Returns the requests that the open trial answers. */
+  /** Returns the degraded requests that started the open round. */
   public Sample triedHarm() {
     return shortage.harm();
   }
 
-  /** Returns the share of a safe rate that a capacity uses after a harm. The rest is a margin. */
+  /**
+   * Returns the share of a safe rate that a capacity uses after an overload. The rest is a margin.
+   */
   public double usedShare(double planned) {
     return model.hasBegun()
         ? Math.min(1, model.usedShare() * Math.max(1, planned / model.capacity()))
@@ -626,10 +634,8 @@ public final class CapacityLearner {
         : (int) Math.ceil(load / new Reach(model, conditions).safeRate(epochSecond));
   }
 
-  /**
-   * Tells whether more replicas were lately tried against the errors or the slowness that go on.
-   */
-  public boolean wasTriedInVain(Objective objective, long epochSecond) {
+  /** Tells whether a recent scale-up has not reduced the errors or the latency. */
+  public boolean wasScaleUpIneffective(Objective objective, long epochSecond) {
     return verdict.holds(epochSecond)
         && verdict.relief().replicas() > verdict.harm().replicas()
         && (verdict.relief().badShare(objective) > objective.allowed()

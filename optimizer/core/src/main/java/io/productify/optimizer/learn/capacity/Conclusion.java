@@ -4,8 +4,8 @@ import io.productify.optimizer.learn.capacity.Shortage.Losses;
 import java.util.Optional;
 
 /**
- * Draws the consequences of a trial that has ended: it teaches the model, gives the next verdict,
- * and tells the cause of the requests that were bad meanwhile.
+ * Evaluates a scale-up test that has ended. It updates the estimate, gives the next verdict, and
+ * tells the cause of the requests that were bad meanwhile.
  */
 final class Conclusion {
 
@@ -51,14 +51,14 @@ final class Conclusion {
    *
    * @param limited the refusals per second of a rate limiter
    */
-  record Drawn(Verdict verdict, double limited, Causes causes) {}
+  record Result(Verdict verdict, double limited, Causes causes) {}
 
-  /** Returns the replica with all that was drawn. */
+  /** Returns the updated estimate. */
   LearnedReplica learned() {
     return model;
   }
 
-  Drawn draw(Verdict before) {
+  Result draw(Verdict before) {
     boolean expired = ended.trial().result() == Trial.Result.EXPIRED;
     boolean lacked =
         hasHelpedOnce()
@@ -66,27 +66,27 @@ final class Conclusion {
                 && ended.trial().result() != Trial.Result.IN_VAIN
                 && !ended.trial().madeItWorse());
     if (harm.requests() == 0 || relief.requests() == 0) {
-      return new Drawn(
+      return new Result(
           before.followedBy(Sample.NONE, ended.newest(), known + found, Verdict.FIRST_HOLD_SECONDS),
           known + found,
           Causes.NONE);
     }
     if (ended.trial().madeItWorse()) {
       // Such errors are not the usual ones, so the baseline learns nothing.
-      return new Drawn(
+      return new Result(
           before.followedBy(harm, relief, limiter(), Verdict.FIRST_HOLD_SECONDS),
           known + found,
           causes(lacked, Math.max(0, knee.excess(harm)), false));
     }
     if (expired) {
-      return new Drawn(afterTheDeadline(before, lacked), known + found, causes(lacked, 0, false));
+      return new Result(afterTheDeadline(before, lacked), known + found, causes(lacked, 0, false));
     }
     measure();
 
-    boolean corrected = teachTheModel();
+    boolean corrected = updateCapacity();
     boolean remains = found > 0 || knee.isDegraded(relief) || ended.trial().isIneffective();
     Sample last = found > 0 && ended.newest().refused() == 0 ? ended.harm() : ended.newest();
-    return new Drawn(
+    return new Result(
         remains ? before.followedBy(harm, relief, limiter(), Verdict.FIRST_HOLD_SECONDS) : before,
         known + found,
         causes(lacked || corrected, Math.max(0, knee.excess(last)), corrected));
@@ -130,10 +130,12 @@ final class Conclusion {
     return vanished && hasRoom(before) ? before.refused() : 0;
   }
 
-  /** Without room for a trial, a harm at replicas that are not full is left alone for a while. */
+  /**
+   * At the highest count, degradation at replicas that are not saturated is left alone for a while.
+   */
   private Verdict afterTheDeadline(Verdict before, boolean full) {
     if (hasHelpedOnce() && conditions.setsCapacity()) {
-      stayShort();
+      capAtTheThroughput();
     } else if (!ended.hasRoom() && found == 0 && isMild(full)) {
       model = new RelievedHarm(model, relief, relief, 0, conditions).measured(false);
     } else if (found > 0 || (!full && !ended.hasRoom())) {
@@ -148,11 +150,11 @@ final class Conclusion {
    * they will grow in the next probe.
    */
   private boolean isMild(boolean full) {
-    return !knee.breaksPromise(relief) || (!full && knee.excess(relief) < Unloaded.OUTAGE);
+    return !knee.violatesSlo(relief) || (!full && knee.excess(relief) < Unloaded.OUTAGE);
   }
 
-  /** Learns from replicas that are known to be short, and to which none can be added. */
-  private void stayShort() {
+  /** Caps the rate of replicas that are known to be overloaded, and to which none can be added. */
+  private void capAtTheThroughput() {
     double good = relief.rate() * (1 - relief.failedShare());
     if (good < model.proven()
         && relief.failedShare() < 0.5
@@ -176,8 +178,8 @@ final class Conclusion {
     }
   }
 
-  /** Returns whether a lack of replicas explains one of the harms. */
-  private boolean teachTheModel() {
+  /** Returns whether a lack of replicas explains the degradation before one of the rounds. */
+  private boolean updateCapacity() {
     Knee unloaded =
         new Knee(
             relief.withResponseSeconds(model.seconds()),

@@ -13,7 +13,7 @@ import io.productify.optimizer.load.Slowness;
  */
 record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift) {
 
-  /** Chance exceeds so many standard deviations once in a thousand times. */
+  /** The critical value of the one-sided z-tests, for a significance level of about 0.1 %. */
   static final double SIGNIFICANT = 3;
 
   /** A response time just beyond the knee needs a remedy once it has lasted so long. */
@@ -25,8 +25,8 @@ record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift
   }
 
   /**
-   * Takes two standard deviations off a response time. They shrink to nothing for the mean of an
-   * hour.
+   * Returns the lower confidence bound of a log-normal response time, two standard deviations down.
+   * The distance shrinks to zero for the mean of an hour.
    */
   private Sample withoutNoise(Sample sample) {
     double deviations = 2 * Math.max(0, 1 - (double) sample.seconds() / UsualHours.HOUR_SECONDS);
@@ -71,13 +71,20 @@ record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift
     return Math.max(objective.allowed() / 2, objective.allowed() - unloaded.badShare(objective));
   }
 
-  /** Returns the excess that one sample in forty has by chance, if the load adds none. */
+  /**
+   * Returns the upper 97.5 % bound of the excess if the load adds none, by the normal
+   * approximation.
+   */
   private double noise(Sample sample) {
     return 2
         * Math.sqrt(unloaded.variance(objective) * (1 + unloaded.requests() / sample.requests()));
   }
 
-  /** Tells whether the excess is surely above a share. */
+  /**
+   * Tells whether the excess is significantly above a share, by a one-sided two-sample z-test. The
+   * counts of bad requests are taken as Poisson, and the drift of the errors adds to their
+   * variance.
+   */
   boolean fails(Sample sample, double share) {
     return excess(sample) - share
         > SIGNIFICANT
@@ -104,7 +111,10 @@ record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift
     return isSurelyBelow(sample, usual / (2 - usual));
   }
 
-  /** A sample without a bad request has no variance of its own, so that of the share counts. */
+  /**
+   * A one-sided score test for a Poisson rate. It uses the variance at the given share, because a
+   * sample without a bad request has none of its own.
+   */
   boolean isSurelyBelow(Sample sample, double share) {
     return share - sample.badShare(objective) > SIGNIFICANT * Math.sqrt(share / sample.requests());
   }
@@ -126,10 +136,10 @@ record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift
 
   /** Tells whether a sample is so far or so long beyond the knee that something must be done. */
   boolean isDegraded(Sample sample) {
-    return breaksPromise(sample) || isSlow(sample);
+    return violatesSlo(sample) || isSlow(sample);
   }
 
-  boolean breaksPromise(Sample sample) {
+  boolean violatesSlo(Sample sample) {
     return fails(sample, tolerated());
   }
 

@@ -6,8 +6,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A count below the plan's, to prove a higher rate: headroom and rounding keep replicas from ever
- * seeing one. Immutable.
+ * A scale-down test. It runs fewer replicas than the plan to prove a higher rate: headroom and
+ * rounding keep replicas from ever seeing one. Immutable.
  *
  * @param replicas 0 between two probes
  * @param sinceEpochSecond when this step or this pause began
@@ -66,7 +66,8 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, int repeat
   Probe next(Situation now, Optional<Sample> served, LearnedReplica model, Conditions conditions) {
     long age = Math.abs(now.epochSecond - sinceEpochSecond);
     if (replicas > 0 && (age > LONGEST_STEP_SECONDS || rises(peak, now.load))) {
-      // A step that was prevented was not in vain. Without a peak, the shortest pause follows.
+      // A step that another autoscaler has prevented does not lengthen the pause. Without a peak,
+      // the shortest pause follows.
       return now.held
           ? new Probe(0, now.epochSecond, 0, 0, 0)
           : new Probe(0, now.epochSecond, peak, repeats, enough);
@@ -136,7 +137,7 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, int repeat
             (long) (SHORTEST_PAUSE_SECONDS * Math.pow(3, repeats))));
   }
 
-  /** Tells whether a load or a need rises too far for a probe. */
+  /** Tells whether a load or a need rises by a tenth, and in a z-test for a Poisson rate. */
   public static boolean rises(double present, double... later) {
     double noise = Knee.SIGNIFICANT * Math.sqrt(present / RATE_SECONDS);
     return Arrays.stream(later).anyMatch(step -> step > Math.max(RISE * present, present + noise));

@@ -13,7 +13,7 @@ record Proof(Sample window, Conditions conditions) {
    */
   private static final double DISTANT_WEIGHT = 0.1;
 
-  LearnedReplica teach(LearnedReplica known) {
+  LearnedReplica update(LearnedReplica known) {
     boolean light = known.isLight(window, conditions);
     LearnedReplica replica =
         known.measured(
@@ -95,7 +95,7 @@ record Proof(Sample window, Conditions conditions) {
    * Tells whether the window is surely beyond the knee, because its errors cannot be the usual
    * ones.
    */
-  boolean isTelling(LearnedReplica replica) {
+  boolean isConclusive(LearnedReplica replica) {
     return replica.baseline().unloaded().knowsErrors(conditions.objective())
         || replica.knee(conditions.objective()).queues(window);
   }
@@ -112,7 +112,7 @@ record Proof(Sample window, Conditions conditions) {
     }
     Limit found = replica.limitAt(rate, rate);
     Knee knee = replica.knee(conditions.objective());
-    if (isTelling(replica)
+    if (isConclusive(replica)
         && rate > Math.max(replica.proven(), ProvenRate.SAFE_UTILIZATION * replica.capacity())) {
       return replica.with(
           replica
@@ -120,10 +120,10 @@ record Proof(Sample window, Conditions conditions) {
               .with(replica.limit().and(found))
               .withCapacity(replica.provenRate().capacity(replica.seconds()), replica.seconds()));
     }
-    return isTelling(replica)
+    return isConclusive(replica)
             && replica.cap().isLifting(replica.now())
             && rate > replica.cap().rate()
-            && (knee.queues(window) || knee.breaksPromise(window))
+            && (knee.queues(window) || knee.violatesSlo(window))
         ? replica.capped(
             found,
             Math.max(replica.cap().rate(), ProvenRate.SAFE_UTILIZATION * rate),

@@ -37,7 +37,7 @@ record RelievedHarm(
     if ((queued() ? offered() : good()) <= ProvenRate.SAME_RATE * lowest
         || offered() * replica.seconds() < IDLE
         || (offered() < Slowness.LIGHT_LOAD * replica.trusted()
-            && !knee().breaksPromise(harm)
+            && !knee().violatesSlo(harm)
             && !replica.cap().isLifting(replica.now()))) {
       return Cause.ELSEWHERE;
     }

@@ -6,13 +6,13 @@ import java.util.stream.Stream;
 
 /**
  * A suspected lack of replicas, and the rounds of its {@link Trial}. While more replicas help and
- * the harm lasts, another round follows. A round without room below the highest count only waits
- * for the harm to end. Immutable.
+ * requests stay degraded, another round follows. At the highest count, a round only waits for the
+ * degradation to end. Immutable.
  *
  * @param first the requests that began it
  * @param harm the requests before this round
  * @param relief the newest requests
- * @param relieved the harm of the last round that has helped; none before that
+ * @param relieved the requests before the last round that has helped; none before that
  */
 record Shortage(
     Trial trial, Sample first, Sample harm, Sample relief, Sample relieved, Losses losses) {
@@ -39,13 +39,13 @@ record Shortage(
   /** While the response time falls to this share from one sample to the next, a backlog drains. */
   private static final double DRAINING = 0.8;
 
-  /** Good answers below this share, or as few as chance gives, count as none. */
+  /** Good responses below this share, or as few as chance gives, count as none. */
   private static final double NO_ANSWERS = 0.01;
 
-  /** A lasting harm is the mean of about so many samples. */
+  /** A lasting degradation is measured as the mean of about so many samples. */
   private static final int POOLED_SAMPLES = 3;
 
-  /** A round waits up to this time for as many requests as have shown its harm. */
+  /** A round waits up to this time for as many requests as it is compared with. */
   private static final int LONGEST_COMPARISON_SECONDS = 300;
 
   /**
@@ -178,7 +178,8 @@ record Shortage(
   }
 
   /**
-   * The harm may end before the replicas come, and its first sample may have covered only a part.
+   * Waits for the new replicas. The degradation may end before they serve, and its first sample may
+   * have covered only a part of it.
    */
   private Shortage waiting(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
     boolean goesOn = knee.isHealthy(sample) && relief.requests() > 0 && knee.isHealthy(relief);
@@ -187,8 +188,7 @@ record Shortage(
     if (knee.isHealthy(pooled)
         && pooled.seconds() > unseenSeconds(turnover, knee, conditions)
         && pooled.seconds() >= Math.min(first.seconds(), LONGEST_COMPARISON_SECONDS)) {
-      // A harm that has outlasted the warm-up, and then ends at the same count, had a passing
-      // cause.
+      // If it outlasts the warm-up and then ends at the same count, its cause was transient.
       boolean passed =
           sample.replicas() <= trial.from()
               && sample.endEpochSecond() - trial.before().epochSecond() > conditions.coldSeconds();
@@ -251,7 +251,7 @@ record Shortage(
       return ended(Trial.Result.WORSE, sample);
     }
     if (settled
-        && knee.breaksPromise(sample)
+        && knee.violatesSlo(sample)
         && new Knee(relief, knee.objective()).failsFarMore(sample)) {
       // Something else has happened, so the harm before this round is no measure for it.
       boolean helped =
@@ -310,7 +310,10 @@ record Shortage(
     return harm.failedShare() < 0.5 && now.goodRate() > (1 - ProvenRate.MARGIN) * harm.goodRate();
   }
 
-  /** Returns the part of the harm that is left. Errors vary, so they count only once they halve. */
+  /**
+   * Returns the share of the degradation that is left. Errors vary, so they count only once they
+   * halve.
+   */
   private double remainder(Sample now, Knee knee) {
     if (new Knee(now, knee.objective()).fails(harm, Math.max(0, knee.excess(now)))) {
       return 0;
@@ -325,7 +328,7 @@ record Shortage(
   /** More replicas shorten a queue far more than they dilute the time of a single slow one. */
   private boolean isDiluted(Sample now, Knee knee) {
     double unloaded = knee.unloaded().responseSeconds();
-    return !knee.breaksPromise(harm)
+    return !knee.violatesSlo(harm)
         && (now.responseSeconds() - unloaded) * now.replicas()
             > DRAINING * (harm.responseSeconds() - unloaded) * harm.replicas();
   }

@@ -40,7 +40,7 @@ public record Trial(
   }
 
   /**
-   * A look at the serving replicas.
+   * A measurement of the serving replicas.
    *
    * @param throughput their work per second, such as good answers
    * @param symptom what more of them should lower, such as a response time

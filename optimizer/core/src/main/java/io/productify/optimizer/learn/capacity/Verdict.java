@@ -4,13 +4,14 @@ import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
 
 /**
- * The harm that the replicas of a trial have not ended: errors, slow responses, or the refusals of
- * a rate limiter. It explains a later sample only in the state in which it was found. Immutable.
+ * The record of an ineffective scale-up: the errors, slow responses, or refusals of a rate limiter
+ * that more replicas have not ended. It explains a later sample only in the state in which it was
+ * found. Immutable.
  *
  * @param harm the requests before the trial, without those of the rate limiter
  * @param relief those with its replicas
  * @param limited requests per second that a rate limiter refuses; 0 if none is known
- * @param backoff the time until the same harm gets another trial
+ * @param backoff the time until the same degradation gets another scale-up test
  */
 record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
 
@@ -111,7 +112,7 @@ record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
 
   private static boolean isLike(Sample tried, Sample sample, Knee knee) {
     boolean errors =
-        !knee.breaksPromise(sample)
+        !knee.violatesSlo(sample)
             || (tried.badShare(knee.objective()) > 0
                 && !new Knee(tried, knee.objective()).failsFarMore(sample));
     boolean slowness =

@@ -9,8 +9,8 @@ import io.productify.optimizer.learn.resource.Resource;
 import java.util.Optional;
 
 /**
- * Answers replicas that are at the limit of their CPU or of another resource. A {@link ScaleUpTest}
- * runs until added replicas add no work, as in a busy loop. Immutable.
+ * Scales up replicas that are at the limit of their CPU or of another resource. A {@link
+ * ScaleUpTest} runs until added replicas add no work, as in a busy loop. Immutable.
  *
  * @param triedCores the cores of a replica when the round began
  * @param fullCores those at which more replicas have helped last; 0 if none is known. Beside a full
@@ -43,10 +43,11 @@ public record Saturation(ScaleUpTest test, double triedCores, double fullCores) 
    * @param share of its limit
    * @param cores those of a warm replica; 0 for another resource than CPU
    */
-  public record Look(String resource, long epochSecond, int replicas, double share, double cores) {
+  public record Snapshot(
+      String resource, long epochSecond, int replicas, double share, double cores) {
 
-    public static Look of(CpuWindow cpu) {
-      return new Look(
+    public static Snapshot of(CpuWindow cpu) {
+      return new Snapshot(
           Resource.CPU,
           cpu.grid().endEpochSecond(),
           cpu.warmCores().isEmpty() ? 0 : cpu.serving(),
@@ -70,7 +71,7 @@ public record Saturation(ScaleUpTest test, double triedCores, double fullCores) 
   }
 
   /** Returns the state after the newest use. */
-  public Saturation after(Look use, Situation now) {
+  public Saturation after(Snapshot use, Situation now) {
     if (use.replicas == 0) {
       boolean overdue =
           test.isOpen() && test.trial().isOverdue(use.epochSecond, now.patienceSeconds);
@@ -88,7 +89,7 @@ public record Saturation(ScaleUpTest test, double triedCores, double fullCores) 
   }
 
   /** Cold replicas may be full and slow, so only the end of a round shows that it made it worse. */
-  private Saturation judged(Look use, Situation now) {
+  private Saturation judged(Snapshot use, Situation now) {
     Trial trial = test.trial();
     boolean passed =
         Math.max(use.replicas, now.allowed.running()) <= trial.from() && use.share < PASSED_SHARE;
@@ -109,7 +110,7 @@ public record Saturation(ScaleUpTest test, double triedCores, double fullCores) 
   }
 
   /** A backoff ends with the saturation in which it began, and a known limit with its size. */
-  private Saturation unlearned(Look use) {
+  private Saturation unlearned(Snapshot use) {
     double full = use.share > 0 ? use.cores / use.share : Double.POSITIVE_INFINITY;
     boolean other =
         fullCores > 0
@@ -131,12 +132,12 @@ public record Saturation(ScaleUpTest test, double triedCores, double fullCores) 
   }
 
   /** Tells whether the replicas are full, and more of them may help. */
-  public boolean hidesLoad(Look use) {
+  public boolean hidesLoad(Snapshot use) {
     return use.isFull() && !test.isPaused(use.epochSecond);
   }
 
   /** Says what is done about full replicas; empty if they are not. */
-  public Optional<String> remark(Look use) {
+  public Optional<String> remark(Snapshot use) {
     if (test.isOpen()) {
       return Optional.of(
           "warm replicas have reached their %s: trying whether %d replicas help"

@@ -12,8 +12,9 @@ import org.apache.commons.math3.stat.descriptive.rank.Median;
 /** The requests and the busy workers of all replicas in the last minutes. */
 public final class PoolWindow {
   /**
-   * Busy workers vary at least as much as the rate does, unless the pool is full. Below this share
-   * of that they rest. With so many spans, chance gives that less than once a week.
+   * Concurrency varies at least as much as the rate does, unless the pool is saturated. This is the
+   * critical ratio of their coefficients of variation, in a variance-ratio test. With so many
+   * spans, chance gives a lower ratio less than once a week.
    */
   static final double RESTING = 0.3;
 
@@ -122,7 +123,9 @@ public final class PoolWindow {
     return workers > 0 ? workers : 0;
   }
 
-  /** Tells whether a load of a minute is above another by more than chance. */
+  /**
+   * Tells whether the load of a minute exceeds another by 3 %, and in a z-test for a Poisson rate.
+   */
   public static boolean exceeds(double load, double other) {
     return load > other + Math.max(0.03 * other, 3 * Math.sqrt(other / 60));
   }
@@ -168,7 +171,7 @@ public final class PoolWindow {
     return StatUtils.mean(changes, 0, 3 * changes.length / 4);
   }
 
-  /** Returns the busy workers of all replicas if these have rested for minutes; else 0. */
+  /** Returns the busy workers of all replicas if their number has been flat for minutes; else 0. */
   public double restingWorkers() {
     return SPAN_SECONDS.stream()
         .mapToInt(seconds -> Math.max(seconds, sampleSeconds))

@@ -121,7 +121,7 @@ public record ShownCapacity(
             .filter(Double::isFinite)
             .max()
             .orElse(0);
-    // A request brings all its time when it ends.
+    // The duration of a request is counted only at its completion.
     double peak =
         Math.min(peakRate() / MEAN_SHARE, rate * FINE_STEP_SECONDS / (FINE_STEP_SECONDS + seconds));
     return with(new Served(peak, peak * seconds));

@@ -35,7 +35,7 @@ public record Incident(String symptom, Outlook outlook) {
   /**
    * @param cpuLimit with its unit
    */
-  static Optional<Incident> of(Saturation saturation, Saturation.Look use, String cpuLimit) {
+  static Optional<Incident> of(Saturation saturation, Saturation.Snapshot use, String cpuLimit) {
     return saturation
         .remark(use)
         .map(

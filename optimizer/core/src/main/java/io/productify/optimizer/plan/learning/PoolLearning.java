@@ -122,7 +122,7 @@ final class PoolLearning {
 
   Lesson lesson() {
     LearnedPool seen = seen();
-    FullPool.Look look = look(seen);
+    FullPool.Snapshot look = look(seen);
     boolean died = survival.hasADeathSince(learned.safety());
     LearnedPool next =
         (died ? seen.with(seen.full().afterADeath(look.allowed())) : seen).after(look);
@@ -241,8 +241,8 @@ final class PoolLearning {
     return pool.shown().bounded() ? 0 : measured.statedCapacity();
   }
 
-  private FullPool.Look look(LearnedPool pool) {
-    return new FullPool.Look(
+  private FullPool.Snapshot look(LearnedPool pool) {
+    return new FullPool.Snapshot(
         end,
         sign(pool),
         work.fewest(),

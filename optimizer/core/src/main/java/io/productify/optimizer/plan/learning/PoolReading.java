@@ -96,7 +96,10 @@ final class PoolReading {
     return new Served(goodShare * rate, rate * seconds);
   }
 
-  /** Returns the work that the last minute proves. A request brings all its time when it ends. */
+  /**
+   * Returns the work that the last minute proves. The duration of a request is counted only at its
+   * completion.
+   */
   Served proven() {
     if (!serving.areKnownSince(end - MINUTE - spanSeconds)
         || !reading.window().quality().measuresLoad()) {

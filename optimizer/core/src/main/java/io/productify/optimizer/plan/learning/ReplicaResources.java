@@ -76,7 +76,7 @@ final class ReplicaResources {
   private final List<ResourceUse> pooled;
   private final long end;
   private final LearnedCpu before;
-  private final Saturation.Look fullest;
+  private final Saturation.Snapshot fullest;
   private final Saturation saturation;
   private final LearnedDemands demands;
 
@@ -148,13 +148,13 @@ final class ReplicaResources {
   /**
    * A proxy sees the queue of a full pool, so only that of the replicas' own counter is watched.
    */
-  private Saturation.Look fullest() {
-    Saturation.Look ofCpu = Saturation.Look.of(cpu);
+  private Saturation.Snapshot fullest() {
+    Saturation.Snapshot ofCpu = Saturation.Snapshot.of(cpu);
     return pooled.stream()
         .filter(any -> !requests.seesWaiting)
         .map(
             pool ->
-                new Saturation.Look(
+                new Saturation.Snapshot(
                     pool.name(), end, since(LAG_SECONDS).fewest(), lasting(pool), 0))
         .reduce(ofCpu, (one, other) -> other.share() >= one.share() ? other : one);
   }

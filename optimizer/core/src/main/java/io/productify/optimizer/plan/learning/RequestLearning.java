@@ -123,7 +123,7 @@ final class RequestLearning {
                 newest,
                 read.seesWaiting,
                 learner.isLoadInflated() || isShared(),
-                read.times.areSlow() && learner.wasTriedInVain(objective, end),
+                read.times.areSlow() && learner.wasScaleUpIneffective(objective, end),
                 survival.hasADeathSince(learned.safety())));
     this.conditions =
         conditions(
@@ -302,7 +302,7 @@ final class RequestLearning {
     read.earlier.ifPresent(
         read.recalls ? earlier -> learner.recall(earlier, conditions, end) : learner::recallHours);
     if (resources.hasJustFilled()) {
-      learner.voidVerdict(end);
+      learner.clearVerdict(end);
     }
     learner.follow(learned.safety().contention(), end);
     Causes causes = learner.expire(end, learned.intervals().pauseSeconds(), conditions);
@@ -486,7 +486,7 @@ final class RequestLearning {
                       .formatted(symptoms.of(seen), Math.min(tried, fleet.limits().ceiling()))));
     }
     return seen.filter(symptoms::isDegraded)
-        .filter(any -> learner.wasTriedInVain(conditions.objective(), end))
+        .filter(any -> learner.wasScaleUpIneffective(conditions.objective(), end))
         .map(
             any ->
                 Plan.Note.noRelief(

@@ -56,7 +56,7 @@ record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
         known
             .deaths()
             .after(
-                new Deaths.Look(
+                new Deaths.Snapshot(
                     now,
                     fleet.running(),
                     fleet.withPending(),

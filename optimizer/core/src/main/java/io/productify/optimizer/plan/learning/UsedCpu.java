@@ -108,7 +108,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   private Lesson lesson(Read read) {
     PlanningParameters parameters = read.context.parameters();
     LearnedCpu known = learned.cpu();
-    Saturation.Look use = Saturation.Look.of(read.cpu);
+    Saturation.Snapshot use = Saturation.Snapshot.of(read.cpu);
     ScaleUps scaleUps = new ScaleUps(read.context, read.fleet, learned.safety());
     double work = use.cores() * use.replicas();
     Saturation saturation =
@@ -171,7 +171,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   private static List<Floor> floors(
       Read read, LearnedCpu next, Ceiling ceiling, ScaleUps scaleUps) {
     Fleet fleet = read.fleet;
-    Saturation.Look use = Saturation.Look.of(read.cpu);
+    Saturation.Snapshot use = Saturation.Snapshot.of(read.cpu);
     int full = next.saturation().hidesLoad(use) ? fleet.withPending() : 0;
     PlanningParameters parameters = read.context.parameters();
     boolean guessed =

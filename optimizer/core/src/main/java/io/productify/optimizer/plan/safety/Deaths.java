@@ -53,7 +53,7 @@ public record Deaths(
   private static final double SAFE_SHARE = 0.8;
 
   /**
-   * A look at the replicas.
+   * The state of the replicas at one plan.
    *
    * @param asked those that run or start
    * @param min the lowest count of the limits. At it, the rate is no choice of a plan
@@ -61,7 +61,7 @@ public record Deaths(
    * @param mayHaveCrashed false if the platform has series of each replica, and they show no crash
    * @param excused whether somebody else may be stopping replicas, as in a rollout
    */
-  public record Look(
+  public record Snapshot(
       long epochSecond,
       int running,
       int asked,
@@ -72,9 +72,10 @@ public record Deaths(
       boolean excused) {}
 
   /**
-   * Takes the newest look. The series of a crash come up to two minutes after the count shows it.
+   * Takes the newest snapshot. The series of a crash come up to two minutes after the count shows
+   * it.
    */
-  public Deaths after(Look now) {
+  public Deaths after(Snapshot now) {
     Deaths next = counted(now);
     long at = now.epochSecond;
     return next.suspected > 0 && now.mayHaveCrashed && at - next.diedEpochSecond <= ORDER_SECONDS
@@ -87,7 +88,7 @@ public record Deaths(
         seen, ordered, survived, diedEpochSecond, count, limit, suspicion, otherCause);
   }
 
-  private Deaths counted(Look now) {
+  private Deaths counted(Snapshot now) {
     long at = now.epochSecond;
     List<Count> recent =
         seen.stream()

@@ -71,7 +71,7 @@ class LearnedReplicaTest {
         case "serves" -> {
           for (int time = 0; time < (numbers.length > 2 ? numbers[2] : 1); time++) {
             Proof proof = new Proof(next(20, numbers[0], numbers[1], 0), conditions);
-            replica = proof.teach(replica);
+            replica = proof.update(replica);
           }
         }
         case "fails" -> {

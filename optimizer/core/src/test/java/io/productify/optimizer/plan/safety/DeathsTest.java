@@ -17,7 +17,7 @@ class DeathsTest {
     now += 30;
     deaths =
         deaths.after(
-            new Deaths.Look(now, running, running, 2, 100, restarted, mayHaveCrashed, excused));
+            new Deaths.Snapshot(now, running, running, 2, 100, restarted, mayHaveCrashed, excused));
   }
 
   private void order(int replicas, int minutes) {
@@ -94,7 +94,7 @@ class DeathsTest {
     look(8, false, false);
     assertThat(deaths.floor(100, now)).isZero();
 
-    deaths = deaths.after(new Deaths.Look(now + 30, 5, 9, 2, 100, false, true, false));
+    deaths = deaths.after(new Deaths.Snapshot(now + 30, 5, 9, 2, 100, false, true, false));
     assertThat(deaths.floor(100, now + 30)).isEqualTo(16);
   }
 

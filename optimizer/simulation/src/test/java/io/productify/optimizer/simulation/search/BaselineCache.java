@@ -29,10 +29,11 @@ record BaselineCache(Path folder, long version) {
   static BaselineCache in(Path folder) {
     CRC32 checksum = new CRC32();
     Path search = Path.of("target/test-classes", World.class.getPackageName().split("\\.", -1));
-    try (Stream<Path> files =
-            Stream.concat(Files.walk(Path.of("target/classes")), Files.walk(search));
+    try (Stream<Path> simulation = Files.walk(Path.of("target/classes"));
+        Stream<Path> judge = Files.walk(search);
         InputStream hpa = PodAutoscaler.class.getResourceAsStream("PodAutoscaler.class")) {
-      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+      for (Path file :
+          Stream.concat(simulation, judge).filter(Files::isRegularFile).sorted().toList()) {
         checksum.update(Files.readAllBytes(file));
       }
       checksum.update(hpa.readAllBytes());

@@ -10,14 +10,14 @@ import io.productify.optimizer.learn.pool.PoolWindow;
 import io.productify.optimizer.learn.pool.Served;
 
 /**
- * Answers replicas that look full. A {@link ScaleUpTest} runs until the counted load stops growing.
- * Immutable.
+ * Scales up replicas whose pool seems saturated. A {@link ScaleUpTest} runs until the counted load
+ * stops growing. Immutable.
  *
  * @param sign what has begun its last round
  * @param before the work of a replica then
  * @param badShare of the requests then
- * @param steady the busy workers of all replicas that have rested and hidden nothing, as under a
- *     load test
+ * @param steady a flat concurrency of all replicas that has turned out to be no saturation, as
+ *     under a load test
  */
 public record FullPool(ScaleUpTest test, Sign sign, Served before, double badShare, Cap steady) {
   public static final FullPool NONE =
@@ -33,12 +33,12 @@ public record FullPool(ScaleUpTest test, Sign sign, Served before, double badSha
   /** Busy workers within this share of each other are the same. */
   private static final double SAME_WORKERS = 0.05;
 
-  /** The way in which replicas look full. */
+  /** The evidence of saturation. */
   public enum Sign {
     NONE,
     /** Nearly all the workers that they are known to have are busy. */
     BUSY,
-    /** Their busy workers rest. */
+    /** Their concurrency is flat while the rate varies. */
     RESTING,
     /** They count more bad requests than usual. */
     FAILING;
@@ -49,14 +49,14 @@ public record FullPool(ScaleUpTest test, Sign sign, Served before, double badSha
   }
 
   /**
-   * A look at the replicas.
+   * The state of the replicas at one plan.
    *
    * @param replicas those whose work the newest rates show
    * @param each the work of one of them
    * @param grows whether the counted load still grows
    * @param patienceSeconds time in which new replicas must help
    */
-  public record Look(
+  public record Snapshot(
       long epochSecond,
       Sign sign,
       int replicas,
@@ -75,7 +75,7 @@ public record FullPool(ScaleUpTest test, Sign sign, Served before, double badSha
   }
 
   /** Evaluates the open round, or ends the backoff when the saturation ends or the load grows. */
-  public FullPool judged(Look now) {
+  public FullPool judged(Snapshot now) {
     Trial trial = test.trial();
     if (!trial.isOpen()) {
       boolean over =
@@ -89,7 +89,7 @@ public record FullPool(ScaleUpTest test, Sign sign, Served before, double badSha
         && now.sign == Sign.BUSY
         && now.allowed.running() == trial.from()
         && !trial.isOverdue(now.epochSecond, now.patienceSeconds)) {
-      // The first look may have covered only a part of the harm.
+      // The first snapshot may have covered only a part of the overload.
       Trial waiting = trial.since(now.reading()).after(now.reading(), 0, now.patienceSeconds);
       return new FullPool(test.with(waiting), sign, now.each, badShare, steady);
     }
@@ -108,15 +108,13 @@ public record FullPool(ScaleUpTest test, Sign sign, Served before, double badSha
             : steady);
   }
 
-  private Trial evaluated(Trial trial, Look now) {
+  private Trial evaluated(Trial trial, Snapshot now) {
     double left =
         sign == Sign.FAILING
             ? (now.badShare < RELIEVED * badShare ? 0 : 1)
             : now.each.workers() / before.workers();
     boolean fallsShort = now.sign != Sign.NONE && now.load() < load();
-    // A load that has changed meanwhile hides the help, so only an unchanged one shows that there
-    // is
-    // none.
+    // A change of the load masks the effect, so only a steady load shows that there is none.
     boolean moved =
         sign.hidesRequests() && !fallsShort && Math.abs(now.load() - load()) > SAME_LOAD * load();
     boolean lacksMore = now.sign != Sign.NONE && hasGrown(now);
@@ -140,7 +138,7 @@ public record FullPool(ScaleUpTest test, Sign sign, Served before, double badSha
    * Begins a round if the replicas look full. Those of an ineffective one stay while most requests
    * fail, and are not doubled again.
    */
-  public FullPool begun(Look now) {
+  public FullPool begun(Snapshot now) {
     boolean kept =
         Trial.mostFail(now.badShare)
             && test.trial().result() == Trial.Result.IN_VAIN
@@ -163,11 +161,11 @@ public record FullPool(ScaleUpTest test, Sign sign, Served before, double badSha
   }
 
   /** Tells whether more requests are counted than before the last round. */
-  public boolean hasGrown(Look now) {
+  public boolean hasGrown(Snapshot now) {
     return PoolWindow.exceeds(now.load(), load());
   }
 
-  /** Tells whether some resting workers are known to hide nothing. */
+  /** Tells whether a flat concurrency is known to be no saturation. */
   public boolean isSteadyAt(double workers, long epochSecond) {
     return Math.abs(workers / steady.at(epochSecond) - 1) < SAME_WORKERS;
   }

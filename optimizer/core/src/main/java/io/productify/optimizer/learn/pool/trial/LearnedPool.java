@@ -32,7 +32,7 @@ public record LearnedPool(
    * do not lessen bad requests                   these are the usual ones
    * </pre>
    */
-  public LearnedPool after(FullPool.Look now) {
+  public LearnedPool after(FullPool.Snapshot now) {
     FullPool judged = full.judged(now);
     boolean helped = full.test().isOpen() && judged.test().trial().hasHelped();
     boolean failed = full.test().isOpen() && full.sign() == FullPool.Sign.FAILING;
