@@ -135,8 +135,9 @@ final class Conclusion {
    */
   private Verdict afterTheDeadline(Verdict before, boolean full) {
     if (hasHelpedOnce() && conditions.setsCapacity()) {
-      capAtTheThroughput();
-    } else if (!ended.hasRoom() && found == 0 && isMild(full)) {
+      return before;
+    }
+    if (!ended.hasRoom() && found == 0 && isMild(full)) {
       model = new RelievedHarm(model, relief, relief, 0, conditions).measured(false);
     } else if (found > 0 || (!full && !ended.hasRoom())) {
       Sample explained = ended.hasRoom() ? relief.withoutBadRequests() : relief;
@@ -151,21 +152,6 @@ final class Conclusion {
    */
   private boolean isMild(boolean full) {
     return !knee.violatesSlo(relief) || (!full && knee.excess(relief) < Unloaded.OUTAGE);
-  }
-
-  /** Caps the rate of replicas that are known to be overloaded, and to which none can be added. */
-  private void capAtTheThroughput() {
-    double good = relief.rate() * (1 - relief.failedShare());
-    if (good < model.proven()
-        && relief.failedShare() < 0.5
-        && !conditions.measured().wasFullSince(relief.beginEpochSecond())) {
-      model =
-          model.capped(
-              model.limitAt(relief.rate(), good),
-              ProvenRate.SAFE_UTILIZATION * good,
-              true,
-              model.now());
-    }
   }
 
   private void measure() {
@@ -190,25 +176,12 @@ final class Conclusion {
     Optional<RelievedHarm> shortage =
         ended.relievedHarms().stream()
             .map(each -> each.withoutRefusals(found))
-            .filter(
-                each ->
-                    each.requests() > 0
-                        && unloaded.isClearlyPassed(each)
-                        && !isTheSameAtAnyRate(each))
+            .filter(each -> each.requests() > 0 && unloaded.isClearlyPassed(each))
             .map(each -> new RelievedHarm(model, each, relief, firstAnswered, conditions))
             .filter(each -> each.cause() != RelievedHarm.Cause.ELSEWHERE)
             .findFirst();
     model = shortage.map(RelievedHarm::learned).orElse(model);
     return shortage.isPresent();
-  }
-
-  /** Tells whether a harm is like the first one, although each replica then answered far more. */
-  private boolean isTheSameAtAnyRate(Sample later) {
-    Sample first = ended.first().withoutRefusals(found);
-    return later.highestRate()
-            < Shortage.TRIAL_LOAD_SHARE * (1 - first.failedShare()) * first.rate()
-        && !new Knee(first, conditions.objective()).isClearlyPassed(later)
-        && !new Knee(later, conditions.objective()).isClearlyPassed(first);
   }
 
   /**

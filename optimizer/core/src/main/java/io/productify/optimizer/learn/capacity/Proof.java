@@ -38,19 +38,8 @@ record Proof(Sample window, Conditions conditions) {
     double distant =
         conditions.withoutLossMargin() && !replica.isCapped() ? change : Math.max(0, change);
     boolean near = (1 + ProvenRate.MARGIN) * window.rate() >= replica.proven();
-    return isFarFaster(replica)
-        ? seen
-        : replica.stretch()
-            + (near ? Math.max(change, change / 2) : light ? 0 : DISTANT_WEIGHT * distant);
-  }
-
-  /** Waiting that ends while the rate stays has not come from the rate. */
-  private boolean isFarFaster(LearnedReplica replica) {
-    return ProvenRate.SAME_RATE * window.rate() > replica.lastServed().rate()
-        && Limit.SAME_SPEED
-                * replica.baseline().noise().factor(Knee.SIGNIFICANT)
-                * window.responseSeconds()
-            < replica.lastServed().responseSeconds();
+    return replica.stretch()
+        + (near ? Math.max(change, change / 2) : light ? 0 : DISTANT_WEIGHT * distant);
   }
 
   private LearnedReplica served(LearnedReplica replica) {

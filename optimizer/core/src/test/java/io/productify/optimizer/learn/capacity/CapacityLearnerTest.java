@@ -118,6 +118,32 @@ class CapacityLearnerTest {
     assertThat(capacity()).isCloseTo(before, withinPercentage(10));
   }
 
+  /** Most requests fail at once, whatever the count is. */
+  @Test
+  void anOutageOfTwelveHoursGetsThreeScaleUpTests() {
+    tried(40, 8, 0, 0.1);
+    int tests = 0;
+    int replicas = 8;
+
+    for (int step = 0; step < 12 * 240; step++) {
+      int wanted = Math.max(8, tried(1, replicas, 0.6, 0.04));
+      tests += replicas == 8 && wanted > 8 ? 1 : 0;
+      replicas = wanted;
+    }
+
+    assertThat(tests).isEqualTo(3);
+  }
+
+  @Test
+  void theSampleInWhichAnOutageEndsStartsNoScaleUpTest() {
+    tried(40, 8, 0, 0.1);
+    tried(40, tried(2, 8, 0.6, 0.04), 0.6, 0.04);
+    assertThat(tried(8, 8, 0.6, 0.04)).isZero();
+
+    assertThat(tried(1, 8, 0.1, 0.09)).isZero();
+    assertThat(tried(8, 8, 0, 0.1)).isZero();
+  }
+
   /** In the mean 0.3 % fail at any count. */
   @ParameterizedTest
   @CsvSource({"0.002, 0.007, false", "0.002, 0.03, true", "0, 0.007, true"})

@@ -250,6 +250,24 @@ class LearnedReplicaTest {
     assertThat(replica.usedShare()).isCloseTo(share, withinPercentage(0.5));
   }
 
+  @ParameterizedTest
+  @CsvSource({"50, false", "70, true"})
+  void afterAnHourOfIneffectiveProbesTheNextWaitsForAnHour(int minutes, boolean starts) {
+    play("serves 10 250; waits 60");
+    Probe ended = new Probe(0, replica.now(), 200, 2, 0);
+    play("waits " + minutes);
+    Sample served = next(20, 10, 250, 0);
+
+    Probe next =
+        ended.next(
+            new Probe.Situation(replica.now(), 20, 1, 0, 200, 200, 200, false),
+            Optional.of(served),
+            replica,
+            conditions);
+
+    assertThat(next.replicas() > 0).isEqualTo(starts);
+  }
+
   @Test
   void aFurtherStepOfAProbeKeepsItsBackoff() {
     play("serves 10 250");

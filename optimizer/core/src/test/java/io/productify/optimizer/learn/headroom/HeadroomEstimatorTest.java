@@ -130,9 +130,22 @@ class HeadroomEstimatorTest {
   @CsvSource({"8, 8, 8", "9, 9, 9", "8, 9, 9"})
   void aBarelySpareReplicaStaysBesideAFixedUseAndWhileItStarts(int running, int desired, int kept) {
     HeadroomTask plain = task(NOW, 0, second -> second % 120 == 0 ? 58 : 60, running);
+
+    assertThat(countWithAFixedUse(plain, 12, desired)).isEqualTo(kept);
+  }
+
+  /** The load goes between 255 and 345 requests/s in 20 minutes, and is now near its lowest. */
+  @Test
+  void aLoadThatSwingsKeepsTheReplicasOfItsLastPeak() {
+    LongToDoubleFunction load = second -> 300 - 45 * Math.cos(Math.PI * (second - NOW) / 600);
+
+    assertThat(countWithAFixedUse(task(NOW, 0, load, 39), 0, 39)).isEqualTo(39);
+  }
+
+  private int countWithAFixedUse(HeadroomTask plain, double fixed, int desired) {
     Measurement measured =
         new Measurement(
-            Optional.empty(), Optional.empty(), false, 1, load -> load + 12, Optional.empty());
+            Optional.empty(), Optional.empty(), false, 1, load -> load + fixed, Optional.empty());
     HeadroomTask task =
         new HeadroomTask(
             plain.window(),
@@ -141,15 +154,14 @@ class HeadroomEstimatorTest {
             plain.pace(),
             PER_REPLICA,
             plain.mostServed(),
-            new HeadroomTask.Replicas(running, desired),
+            new HeadroomTask.Replicas(plain.replicas().running(), desired),
             99.9,
             7,
             0,
             DataQuality.COMPLETE,
             Optional.of(measured),
             OptionalDouble.empty());
-
-    assertThat(task.countFor(book.estimate(task, NO_SLOTH).requestsPerSecond()[1])).isEqualTo(kept);
+    return task.countFor(book.estimate(task, NO_SLOTH).requestsPerSecond()[1]);
   }
 
   @Test
