@@ -319,6 +319,10 @@ public final class CapacityLearner {
                     Math.min(sample.responseSeconds(), conditions.waitingSeconds()))
                 : sample);
     probe = knee.violatesSlo(sample) ? probe.afterLosses() : probe;
+    boolean showsCapacity = showsCapacity(sample, conditions) && !turnover.rollingOut();
+    if (showsCapacity && model.limit().isKnown()) {
+      curve.fit(sample.rate() / model.capacity(), lost / sample.requests(), conditions.objective());
+    }
     if (knee.isDegraded(sure)) {
       return afterHarm(sample, lost, conditions);
     }
@@ -332,7 +336,7 @@ public final class CapacityLearner {
       window = Sample.NONE;
       return afterHarm(harm, lost, conditions);
     }
-    if (!excused && showsCapacity(sample, conditions) && !turnover.rollingOut()) {
+    if (!excused && showsCapacity) {
       curve.add(sample, knee.excess(sample), model.capacity());
       learnFromWindow(conditions);
     } else if (knee.isHealthy(window)) {
