@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  */
 public record Incident(String symptom, Outlook outlook) {
 
-  /** What more replicas can do about it. */
+  /** The expected effect of more replicas. */
   public enum Outlook {
     /** They may help. */
     OPEN,
