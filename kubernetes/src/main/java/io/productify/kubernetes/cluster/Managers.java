@@ -1,6 +1,7 @@
 package io.productify.kubernetes.cluster;
 
 import io.productify.client.Json;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,6 +20,23 @@ final class Managers {
     return object.list("metadata/managedFields").stream()
         .filter(entry -> !entry.text("manager").equals(OWN) && entry.has("fieldsV1/" + path))
         .toList();
+  }
+
+  /** Returns an object without those of some labels and annotations that only its owner has set. */
+  static Json withoutThoseOfItsOwner(Json object, Collection<String> keys) {
+    Json rest = object;
+    for (String part : List.of("labels", "annotations")) {
+      List<String> ofOthers =
+          object.list("metadata/managedFields").stream()
+              .map(entry -> entry.at("fieldsV1/f:metadata"))
+              .filter(fields -> !fields.has("f:ownerReferences"))
+              .flatMap(fields -> fields.at("f:" + part).fields().keySet().stream())
+              .toList();
+      Map<String, String> texts = object.texts("metadata/" + part);
+      texts.keySet().removeIf(key -> keys.contains(key) && !ofOthers.contains("f:" + key));
+      rest = rest.with("metadata/" + part, texts);
+    }
+    return rest;
   }
 
   /** Returns the manifest of the last {@code kubectl apply} on the client; missing without one. */

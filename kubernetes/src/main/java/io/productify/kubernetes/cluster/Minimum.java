@@ -15,35 +15,63 @@ import org.jspecify.annotations.Nullable;
  *
  * @param field its name in the spec
  * @param set its value; empty if it is left out
+ * @param lowest the lowest value that the object admits
  * @param declared the user's annotation; empty without one
  * @param recorded whether the object itself has the writes
  */
 public record Minimum(
     String field,
     OptionalInt set,
+    int lowest,
     int max,
     String declared,
     Optional<Writes> writes,
     boolean recorded,
     Setter setter) {
   public static final String DECLARED = "productify.io/min-replicas";
-  static final String OF_AN_HPA = "minReplicas";
+  private static final String OF_AN_HPA = "minReplicas";
+  private static final int DEFAULT_MAX_OF_KEDA = 100;
 
   /**
    * The other tool that has set the field.
    *
    * @param manager its name; empty if none is known
    * @param applied the minimum of the last {@code kubectl apply} on the client; empty without one
+   * @param promotes whether Flagger sets it at each promotion
    */
-  record Setter(String manager, String applied, boolean appliesOnTheServer) {}
+  record Setter(String manager, String applied, boolean appliesOnTheServer, boolean promotes) {}
 
-  static Minimum of(Json object, String field, int max) {
+  /** An HPA may have 0 only with a metric that needs no pod. */
+  static Minimum ofHpa(Json object) {
+    boolean needsNoPod =
+        object.list("spec/metrics").stream()
+            .anyMatch(one -> one.text("type").matches("External|Object"));
+    return of(object, OF_AN_HPA, needsNoPod ? 0 : 1, (int) object.number("spec/maxReplicas"));
+  }
+
+  /** KEDA wants a minimum above the idle count, and above 0 if all triggers need a pod. */
+  static Minimum ofScaledObject(Json object) {
+    List<Json> triggers = object.list("spec/triggers");
+    boolean needsAPod =
+        !triggers.isEmpty()
+            && triggers.stream().allMatch(one -> one.text("type").matches("cpu|memory"));
+    return of(
+        object,
+        "minReplicaCount",
+        1 + (int) object.decimal("spec/idleReplicaCount").orElse(needsAPod ? 0 : -1),
+        (int) object.decimal("spec/maxReplicaCount").orElse(DEFAULT_MAX_OF_KEDA));
+  }
+
+  private static Minimum of(Json object, String field, int lowest, int max) {
     Map<String, String> annotations = object.texts("metadata/annotations");
     List<Json> managers = Managers.ofOthers(object, "f:spec/f:" + field);
-    Optional<Writes> writes = Writes.of(annotations);
+    boolean promoted = PodAutoscaler.Traits.isPrimary(object);
+    // Flagger copies the user's field, and never an earlier write of the controller.
+    Optional<Writes> writes = Writes.of(annotations).map(all -> promoted ? all.onlyTheLast() : all);
     return new Minimum(
         field,
         count(object.text("spec/" + field)),
+        lowest,
         max,
         annotations.getOrDefault(DECLARED, "").strip(),
         writes,
@@ -51,7 +79,8 @@ public record Minimum(
         new Setter(
             managers.stream().map(one -> one.text("manager")).findAny().orElse(""),
             Managers.lastApplied(object).text("spec/" + field),
-            managers.stream().anyMatch(one -> one.text("operation").equals("Apply"))));
+            managers.stream().anyMatch(one -> one.text("operation").equals("Apply")),
+            promoted));
   }
 
   /** A tool that replaces the object may keep the controller's value, and drop its annotations. */
@@ -61,11 +90,26 @@ public record Minimum(
         : new Minimum(
             field,
             set,
+            lowest,
             max,
             declared,
             before.writes.filter(known -> known.include(current())),
             false,
             setter);
+  }
+
+  /**
+   * Returns that of a primary, whose user has set theirs on the original. That only ever raises it,
+   * since a Canary may give its primary a higher minimum. A lower one comes with a promotion.
+   */
+  Minimum copiedFrom(Minimum original) {
+    String wanted =
+        original.declared.isEmpty() && original.own() == current()
+            ? Integer.toString(current())
+            : original.declared;
+    return declared.isEmpty() && count(wanted).orElse(Integer.MAX_VALUE) > own()
+        ? new Minimum(field, set, lowest, max, wanted, writes, recorded, setter)
+        : this;
   }
 
   static OptionalInt count(String text) {
@@ -86,13 +130,9 @@ public record Minimum(
             .orElse(set);
   }
 
-  /**
-   * Tells whether the user's annotation has a count up to the maximum. Only a ScaledObject can have
-   * 0.
-   */
+  /** Tells whether the user's annotation has a count that the object admits. */
   public boolean isDeclared() {
-    return count(declared).stream()
-        .anyMatch(count -> count <= max && (count > 0 || !field.equals(OF_AN_HPA)));
+    return count(declared).stream().anyMatch(count -> lowest <= count && count <= max);
   }
 
   /** Returns the user's own minimum. Only a ScaledObject can be without one, and then has 0. */
@@ -141,8 +181,16 @@ public record Minimum(
     return setter.manager.isEmpty() ? "something" : setter.manager;
   }
 
-  /** Returns the recipe that suits all tools. */
+  /** Returns the recipe against resets. */
   public String remedy() {
+    if (setter.promotes) {
+      return "Flagger copies your own at each promotion, so keep %s in your manifest, and let a policy in behavior.scaleDown limit how fast pods stop"
+          .formatted(field);
+    }
+    if (lowest > 0 && !field.equals(OF_AN_HPA)) {
+      return "KEDA refuses this ScaledObject without %s, so keep it, give the same minimum in the annotation %s, and let your tool ignore the field"
+          .formatted(field, DECLARED);
+    }
     return "leave %s out of the manifest, and give your own minimum in the annotation %s"
         .formatted(field, DECLARED);
   }

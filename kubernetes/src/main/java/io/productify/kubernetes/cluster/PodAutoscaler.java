@@ -33,16 +33,20 @@ public record PodAutoscaler(
     static Traits of(Json object) {
       Map<String, String> annotations = object.texts("metadata/annotations");
       return new Traits(
-          object.list("metadata/ownerReferences").stream()
-              .anyMatch(
-                  one ->
-                      one.text("kind").equals("Canary")
-                          && one.text("apiVersion").startsWith("flagger.app/")),
+          isPrimary(object),
           annotations.containsKey("autoscaling.keda.sh/paused-replicas")
               || !annotations
                   .getOrDefault("autoscaling.keda.sh/paused", "false")
                   .matches("(?i)false|f|0"),
           Trigger.of(object));
+    }
+
+    static boolean isPrimary(Json object) {
+      return object.list("metadata/ownerReferences").stream()
+          .anyMatch(
+              one ->
+                  one.text("kind").equals("Canary")
+                      && one.text("apiVersion").startsWith("flagger.app/"));
     }
   }
 
@@ -50,15 +54,19 @@ public record PodAutoscaler(
   static final String SCALED_OBJECTS = "keda.sh/v1alpha1/scaledobjects";
 
   private static final String SCALED_OBJECT = "ScaledObject";
-  private static final int DEFAULT_MAX_OF_KEDA = 100;
 
-  static PodAutoscaler ofHpa(Json object) {
+  /** Flagger copies these when it makes a primary, and its copies do not follow the user's. */
+  private static final List<String> COPIED =
+      List.of(Wishes.MODE, Wishes.SERVICE_LEVEL, Wishes.LOAD, Wishes.MAX_WAIT, Minimum.DECLARED);
+
+  static PodAutoscaler ofHpa(Json given) {
+    Json object = withoutCopies(given);
     return new PodAutoscaler(
         Reference.of("autoscaling/v2", "HorizontalPodAutoscaler", object),
         object.text("metadata/resourceVersion"),
         Target.of(object),
         object.text("spec/scaleTargetRef/apiVersion"),
-        Minimum.of(object, Minimum.OF_AN_HPA, (int) object.number("spec/maxReplicas")),
+        Minimum.ofHpa(object),
         object.list("metadata/ownerReferences").stream()
             .filter(one -> one.text("kind").equals(SCALED_OBJECT))
             .map(one -> one.text("name"))
@@ -71,7 +79,7 @@ public record PodAutoscaler(
   static PodAutoscaler ofScaledObject(Json given) {
     Json object =
         withDefault(
-            withDefault(given, "spec/scaleTargetRef/apiVersion", "apps/v1"),
+            withDefault(withoutCopies(given), "spec/scaleTargetRef/apiVersion", "apps/v1"),
             "spec/scaleTargetRef/kind",
             "Deployment");
     return new PodAutoscaler(
@@ -79,14 +87,15 @@ public record PodAutoscaler(
         object.text("metadata/resourceVersion"),
         Target.of(object),
         object.text("spec/scaleTargetRef/apiVersion"),
-        Minimum.of(
-            object,
-            "minReplicaCount",
-            (int) object.decimal("spec/maxReplicaCount").orElse(DEFAULT_MAX_OF_KEDA)),
+        Minimum.ofScaledObject(object),
         Optional.empty(),
         Wishes.of(object),
         List.of(),
         Traits.of(object));
+  }
+
+  private static Json withoutCopies(Json object) {
+    return Traits.isPrimary(object) ? Managers.withoutThoseOfItsOwner(object, COPIED) : object;
   }
 
   private static Json withDefault(Json object, String path, String value) {
@@ -113,18 +122,25 @@ public record PodAutoscaler(
 
   /** Returns it with what an earlier version knew of its minimum. */
   PodAutoscaler after(PodAutoscaler before) {
-    return reference.equals(before.reference)
-        ? new PodAutoscaler(
-            reference,
-            version,
-            target,
-            targetApiVersion,
-            minimum.after(before.minimum),
-            owner,
-            wishes,
-            metrics,
-            traits)
-        : this;
+    return reference.equals(before.reference) ? withMinimum(minimum.after(before.minimum)) : this;
+  }
+
+  /**
+   * Returns it with the minimum of the user's autoscaler, if Flagger has made it of one of these.
+   */
+  PodAutoscaler among(List<PodAutoscaler> others) {
+    return others.stream()
+        .filter(any -> traits.primary())
+        .filter(one -> one.target.primary().equals(target))
+        .filter(one -> (one + Target.PRIMARY).equals(toString()))
+        .findAny()
+        .map(original -> withMinimum(minimum.copiedFrom(original.minimum)))
+        .orElse(this);
+  }
+
+  private PodAutoscaler withMinimum(Minimum other) {
+    return new PodAutoscaler(
+        reference, version, target, targetApiVersion, other, owner, wishes, metrics, traits);
   }
 
   public int max() {

@@ -48,6 +48,7 @@ final class PodAutoscalers {
   List<PodAutoscaler> of(Target target) {
     List<PodAutoscaler> ofKeda = scaledObjects.indexedBy(target);
     List<PodAutoscaler> all = hpasOf(target);
+    List<PodAutoscaler> ofCanary = target.canary().map(this::of).orElse(List.of());
     return Stream.concat(
             ofKeda.stream()
                 .map(
@@ -58,6 +59,7 @@ final class PodAutoscalers {
                                 .flatMap(hpa -> hpa.metrics().stream())
                                 .toList())),
             all.stream().filter(hpa -> ofKeda.stream().noneMatch(one -> one.owns(hpa))))
+        .map(one -> one.among(ofCanary))
         .sorted(Comparator.comparing(PodAutoscaler::toString))
         .toList();
   }

@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public record Target(String namespace, String group, String kind, String name) {
 
-  private static final String PRIMARY = "-primary";
+  static final String PRIMARY = "-primary";
 
   /** Returns the target of a resource or an HPA. It is always in the namespace of that object. */
   static Target of(Json autoscaler) {

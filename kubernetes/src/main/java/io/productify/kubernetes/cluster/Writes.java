@@ -41,6 +41,11 @@ record Writes(String saved, OptionalInt last, int lowest, int highest, String ap
             || (count > own.orElse(0) && lowest <= count && count <= highest));
   }
 
+  /** Returns it without the earlier writes. */
+  Writes onlyTheLast() {
+    return new Writes(saved, last, last.orElse(0), last.orElse(0), applied);
+  }
+
   /** Returns it with a range that also has a count. */
   Writes reaching(int count) {
     return count == 0

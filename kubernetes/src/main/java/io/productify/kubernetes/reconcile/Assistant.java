@@ -83,11 +83,12 @@ final class Assistant {
     if (!scaler.minimum().declared().isEmpty() && !scaler.minimum().isDeclared()) {
       throw new NotReady(
           Reason.INVALID_ANNOTATION,
-          "%s=%s of %s cannot be used, so the minimum stays: set it to a count from 1 to its maximum of %d"
+          "%s=%s of %s cannot be used, so the minimum stays: set it to a count from %d to its maximum of %d"
               .formatted(
                   Minimum.DECLARED,
                   PlainText.shortened(scaler.minimum().declared(), 40),
-                  scaler,
+                  scaler.traits().primary() ? scaler + " or its original" : scaler,
+                  scaler.minimum().lowest(),
                   scaler.max()));
     }
     if (!mayPatch) {
@@ -142,7 +143,11 @@ final class Assistant {
   }
 
   /** Returns the pause of a ScaledObject, or that of a fight. */
-  Optional<Pause> pause(PodAutoscaler scaler, Instant now) {
+  Optional<Pause> pause(PodAutoscaler scaler, Workload workload, Instant now) {
+    // Flagger resets the minimum in each step of a promotion, which ends by itself.
+    if (!scaler.traits().primary() || !workload.rollingOut()) {
+      countReset(scaler, now);
+    }
     return scaler.isScaledObject() && scaler.traits().paused()
         ? Optional.of(
             new Pause(
@@ -150,8 +155,7 @@ final class Assistant {
         : truce(scaler, now);
   }
 
-  /** Returns the pause for which a tool that keeps resetting the minimum has its way. */
-  private Optional<Pause> truce(PodAutoscaler scaler, Instant now) {
+  private void countReset(PodAutoscaler scaler, Instant now) {
     if (resetFrom(scaler).isPresent() && !resetCounted) {
       resetCounted = true;
       // After a truce, the next reset goes on with the same fight.
@@ -159,6 +163,10 @@ final class Assistant {
       resets = isWithin(inARow, now) ? resets + 1 : 1;
       newestReset = now;
     }
+  }
+
+  /** Returns the pause in which the minimum is left to a tool that keeps resetting it. */
+  private Optional<Pause> truce(PodAutoscaler scaler, Instant now) {
     if (resets < RESETS_OF_A_FIGHT || !isWithin(TRUCE, now)) {
       return Optional.empty();
     }
@@ -192,7 +200,7 @@ final class Assistant {
 
   void write(Pass pass, int count) {
     PodAutoscaler scaler = pass.assisted().orElseThrow();
-    int minimum = pass.minimumFor(count);
+    int minimum = pass.valueFor(count);
     patching(scaler, () -> setup.cluster().setMinimum(scaler, minimum));
     overwrittenVersion = scaler.version();
     raised = minimum > scaler.minimum().own() ? OptionalInt.of(minimum) : OptionalInt.empty();

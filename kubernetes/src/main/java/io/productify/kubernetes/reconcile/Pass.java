@@ -33,9 +33,17 @@ record Pass(
     return Math.max(fewestPlanned(), assisted.orElseThrow().minimum().own());
   }
 
-  /** Returns the minimum that stands for a count. */
-  int minimumFor(int count) {
-    return count > ownMinimum() ? count : assisted.orElseThrow().minimum().own();
+  /** Returns the field that the controller writes, as it is now. */
+  int value() {
+    return assisted.map(scaler -> scaler.minimum().current()).orElse(workload.replicas());
+  }
+
+  /** Returns the value of that field which stands for a count. */
+  int valueFor(int count) {
+    return assisted
+        .filter(any -> count <= ownMinimum())
+        .map(scaler -> scaler.minimum().own())
+        .orElse(count);
   }
 
   /** CPU never plans less than one pod. As a minimum, that one would keep KEDA from its zero. */

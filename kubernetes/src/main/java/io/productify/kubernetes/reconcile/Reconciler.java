@@ -125,7 +125,7 @@ final class Reconciler {
         assisted,
         Pause.of(resource)
             .filter(any -> !resource.observes())
-            .or(() -> assisted.flatMap(scaler -> assistant.pause(scaler, now.time()))),
+            .or(() -> assisted.flatMap(scaler -> assistant.pause(scaler, workload, now.time()))),
         now);
   }
 
@@ -273,7 +273,7 @@ final class Reconciler {
       // If this controller dies or the answer is lost, the lower count must be known as ours.
       publish(pass.resource(), status(pass, result, failure), pass.now());
     }
-    if (result.count() != pass.count()) {
+    if (pass.valueFor(result.count()) != pass.value()) {
       write(pass, result.count());
       reporter.scaled(pass, result, answers.newest());
     }

@@ -125,7 +125,11 @@ final class Reporter {
     counters.scales().increment();
     String text =
         "%s%s -> %s: %s"
-            .formatted(pass.assisted().isPresent() ? "minimum " : "", pass.count(), count, why);
+            .formatted(
+                pass.assisted().isPresent() ? "minimum " : "",
+                pass.value(),
+                pass.valueFor(count),
+                why);
     tell(pass.resource(), new Cluster.Event(true, reason, text));
     return text;
   }

@@ -2,6 +2,7 @@ package io.productify.kubernetes.cluster;
 
 import com.google.gson.JsonObject;
 import io.productify.client.Json;
+import java.util.List;
 
 /** Reads objects as the watches do, for the tests of other packages. */
 public final class Manifests {
@@ -14,12 +15,25 @@ public final class Manifests {
         : PodAutoscaler.ofHpa(object);
   }
 
+  /** Reads an autoscaler beside the others of its cluster. */
+  public static PodAutoscaler podAutoscaler(Json object, List<Json> others) {
+    return podAutoscaler(object).among(others.stream().map(Manifests::podAutoscaler).toList());
+  }
+
   public static Json withMinimum(Json object, int count) {
-    return patched(object, podAutoscaler(object).minimum().patch(count));
+    return withMinimum(object, podAutoscaler(object), count);
+  }
+
+  public static Json withMinimum(Json object, PodAutoscaler read, int count) {
+    return patched(object, read.minimum().patch(count));
   }
 
   public static Json restored(Json object) {
-    return patched(object, podAutoscaler(object).minimum().restoration());
+    return restored(object, podAutoscaler(object));
+  }
+
+  public static Json restored(Json object, PodAutoscaler read) {
+    return patched(object, read.minimum().restoration());
   }
 
   /** Applies a merge patch, as the API server does. */

@@ -314,4 +314,54 @@ class AssistTest {
     assertThat(at(0, plan(7))).isEqualTo(minimum);
     assertThat(condition("Ready").text("reason")).isEqualTo(reason);
   }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "triggers:[{type:cpu},{type:memory}] | KEDA refuses this ScaledObject without minReplicaCount",
+        "triggers:[{type:kafka}],idleReplicaCount:0 | KEDA refuses this ScaledObject without minReplicaCount",
+        "triggers:[{type:cpu},{type:kafka}] | leave minReplicaCount out of the manifest"
+      })
+  void theRecipeIsOneThatKedaAdmits(String fields, String advice) {
+    cluster.scaler = Optional.of(FakeCluster.SCALED_OBJECT);
+    String manifest = "{spec:{minReplicaCount:2,%s}}".formatted(fields);
+    cluster.apply(manifest);
+    at(0, plan(7));
+    cluster.apply(manifest);
+    at(15, plan(7));
+    at(30, plan(7));
+
+    assertThat(cluster.status.text("assist/message")).contains(advice);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"triggers:[{type:cpu}] | 0 | 1", "idleReplicaCount:1 | 1 | 2"})
+  void anAnnotatedMinimumThatKedaWouldRefuseIsNamed(String fields, int declared, int lowest) {
+    cluster.scaler = Optional.of(FakeCluster.SCALED_OBJECT);
+    cluster.apply(
+        "{metadata:{annotations:{'%s':'%d'}},spec:{minReplicaCount:2,%s}}"
+            .formatted(Minimum.DECLARED, declared, fields));
+
+    assertThat(at(0, plan(2))).isEqualTo(2);
+    assertThat(condition("Ready").text("message")).contains("a count from " + lowest + " to");
+  }
+
+  /** The field is 1, as the API server sets it if the manifest has none. */
+  @ParameterizedTest
+  @CsvSource({"External, istio:shop, 0", "Object, istio:shop, 0", "External, cpu, 1"})
+  void anHpaWithAMetricBeyondItsPodsMayHaveTheMinimumZero(String type, String load, int idle) {
+    spec = "load:{name:'%s'},maxReplicas:12,mode:assist".formatted(load);
+    cluster.apply(
+        "{metadata:{annotations:{'%s':'0'}},spec:{minReplicas:1,metrics:[{type:%s}]}}"
+            .formatted(Minimum.DECLARED, type));
+
+    assertThat(at(0, plan(idle))).isZero();
+    cluster.replicas = 0;
+    assertThat(at(15, plan(3))).isEqualTo(3);
+    assertThat(cluster.events)
+        .containsExactly("Scaled minimum 1 -> 0: why", "Scaled minimum 0 -> 3: why");
+  }
 }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** One workload in memory, whose pods are ready at once, with the status of its resource. */
 final class FakeCluster implements Cluster {
@@ -47,6 +48,10 @@ final class FakeCluster implements Cluster {
 
   final List<Autoscaler> resources = new ArrayList<>();
   Optional<Json> scaler = Optional.empty();
+
+  /** The user's own autoscaler, if Flagger has made the other one of it. */
+  Optional<Json> ofCanary = Optional.empty();
+
   Wishes ofNamespace = Wishes.NONE;
   Wishes ofWorkload = Wishes.NONE;
   boolean mayPatch = true;
@@ -96,22 +101,25 @@ final class FakeCluster implements Cluster {
     store(Manifests.patched(scaler.orElseThrow(), Json.parse(patch)));
   }
 
-  private void store(Json object) {
+  void store(Json object) {
     scaler = Optional.of(object.with("metadata/resourceVersion", "v" + version++));
   }
 
   Minimum minimum() {
-    return podAutoscalers(TARGET).get(0).minimum();
+    return Manifests.podAutoscaler(scaler.orElseThrow(), ofCanary.stream().toList()).minimum();
   }
 
   @Override
   public List<Autoscaler> autoscalers(Target target) {
-    return List.copyOf(resources);
+    return resources.stream().filter(one -> one.target().equals(target)).toList();
   }
 
   @Override
   public List<PodAutoscaler> podAutoscalers(Target target) {
-    return scaler.map(Manifests::podAutoscaler).stream().toList();
+    return Stream.concat(scaler.stream(), ofCanary.stream())
+        .map(object -> Manifests.podAutoscaler(object, ofCanary.stream().toList()))
+        .filter(one -> one.target().equals(target))
+        .toList();
   }
 
   @Override
@@ -138,16 +146,23 @@ final class FakeCluster implements Cluster {
 
   @Override
   public void setMinimum(PodAutoscaler read, int count) {
-    if (conflicts > 0) {
-      conflicts--;
-      throw new ApiFailure(409, "conflict");
+    store(Manifests.withMinimum(unchanged(read), read, count));
+  }
+
+  private Json unchanged(PodAutoscaler read) {
+    Json object = scaler.orElseThrow();
+    if (conflicts-- > 0 || !object.text("metadata/resourceVersion").equals(read.version())) {
+      throw new ApiFailure(409, "the object has been modified");
     }
-    store(Manifests.withMinimum(scaler.orElseThrow(), count));
+    return object;
   }
 
   @Override
   public void create(Autoscaler.Name name, Json spec) {
-    resources.add(new Autoscaler(name, "", 1, "", TARGET, spec, Map.of(), Author.LABEL));
+    Target target =
+        new Target(
+            "prod", "apps", spec.text("scaleTargetRef/kind"), spec.text("scaleTargetRef/name"));
+    resources.add(new Autoscaler(name, "", 1, "", target, spec, Map.of(), Author.LABEL));
   }
 
   @Override
@@ -233,8 +248,7 @@ final class FakeCluster implements Cluster {
 
   @Override
   public void restoreMinimum(PodAutoscaler read) {
-    setMinimum(read, 0);
-    store(Manifests.restored(scaler.orElseThrow()));
+    store(Manifests.restored(unchanged(read), read));
   }
 
   @Override
