@@ -5,11 +5,12 @@ import io.productify.client.Failure;
 import io.productify.client.Json;
 import io.productify.timeout.FixedTimeout;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Gives all HPAs and ScaledObjects their users' minimums back. It needs only their annotations, and
@@ -40,6 +41,7 @@ public final class Restore {
     try {
       api.patch(own.path() + "/scale", Json.of(Map.of("spec", Map.of("replicas", 0))));
     } catch (ApiFailure refusal) {
+      requireLogin(refusal);
       if (!refusal.isNotFound()) {
         throw refusal;
       }
@@ -61,72 +63,92 @@ public final class Restore {
     }
   }
 
-  /** Names each raised minimum. Fails at the end if one of them stays. */
+  /** Names each raised minimum. Fails at the end if one of them may have stayed. */
   public void run(boolean dryRun) {
+    List<String> failures = new ArrayList<>();
+    List<PodAutoscaler> all = new ArrayList<>();
+    list(PodAutoscaler.HPAS, one -> all.add(PodAutoscaler.ofHpa(one))).ifPresent(failures::add);
+    list(PodAutoscaler.SCALED_OBJECTS, one -> all.add(PodAutoscaler.ofScaledObject(one)))
+        .ifPresent(failures::add);
     List<PodAutoscaler> written =
-        Stream.concat(
-                list(PodAutoscaler.HPAS).map(PodAutoscaler::ofHpa),
-                list(PodAutoscaler.SCALED_OBJECTS).map(PodAutoscaler::ofScaledObject))
+        all.stream()
             .filter(one -> one.owner().isEmpty() && one.minimum().hasWrites())
+            .map(one -> one.among(all))
             .toList();
     int failed = 0;
     for (PodAutoscaler scaler : written) {
-      Minimum minimum = scaler.minimum();
-      String change =
-          "%s in %s: %s %d -> %d"
-              .formatted(
-                  scaler,
-                  scaler.reference().namespace(),
-                  minimum.field(),
-                  minimum.current(),
-                  minimum.own());
       try {
         if (!dryRun) {
-          restore(scaler, ATTEMPTS);
+          restore(scaler, all, ATTEMPTS);
         }
-        if (minimum.isRaised()) {
-          out.accept(change + (dryRun ? " (dry run)" : ""));
+        if (scaler.minimum().current() != scaler.minimum().own()) {
+          out.accept(change(scaler) + (dryRun ? " (dry run)" : ""));
         }
       } catch (Failure e) {
         failed++;
-        out.accept(change + " has failed: " + Failure.explain(e));
+        out.accept(change(scaler) + " has failed: " + Failure.explain(e));
       }
     }
     if (failed > 0) {
+      failures.add(failed + " of the minimums are not restored");
+    }
+    if (!failures.isEmpty()) {
       throw new Failure(
-          failed
-              + " of the minimums are not restored: run this again as a user who may patch their objects");
+          String.join("; ", failures)
+              + ": run this again as a user who may list and patch their objects");
     }
     if (written.stream().noneMatch(one -> one.minimum().isRaised())) {
       out.accept("no minimum is raised");
     }
   }
 
-  private void restore(PodAutoscaler scaler, int attempts) {
+  private static String change(PodAutoscaler scaler) {
+    Minimum minimum = scaler.minimum();
+    return "%s in %s: %s %d -> %d"
+        .formatted(
+            scaler,
+            scaler.reference().namespace(),
+            minimum.field(),
+            minimum.current(),
+            minimum.own());
+  }
+
+  private void restore(PodAutoscaler scaler, List<PodAutoscaler> all, int attempts) {
     try {
       PodAutoscalers.patch(api, scaler, scaler.minimum().restoration());
     } catch (ApiFailure refusal) {
+      if (refusal.isNotFound()) {
+        return;
+      }
       if (!refusal.isConflict() || attempts == 1) {
         throw refusal;
       }
       Json again = api.get(scaler.reference().path());
-      restore(
+      PodAutoscaler newer =
           scaler.isScaledObject()
               ? PodAutoscaler.ofScaledObject(again)
-              : PodAutoscaler.ofHpa(again),
-          attempts - 1);
+              : PodAutoscaler.ofHpa(again);
+      restore(newer.among(all), all, attempts - 1);
     }
   }
 
-  /** A kind that is not installed has no objects. */
-  private Stream<Json> list(String kind) {
+  /** Passes on the objects of a kind, or says why not. One that is not installed has none. */
+  private Optional<String> list(String kind, Consumer<Json> each) {
     try {
-      return api.list("/apis/" + kind + "?limit=200");
+      api.list("/apis/" + kind + "?limit=200").forEach(each);
+      return Optional.empty();
     } catch (ApiFailure refusal) {
-      if (!refusal.isNotFound()) {
-        throw refusal;
-      }
-      return Stream.empty();
+      requireLogin(refusal);
+      return Optional.of(kind + " cannot be listed (" + Failure.explain(refusal) + ")")
+          .filter(any -> !refusal.isNotFound());
+    }
+  }
+
+  private static void requireLogin(ApiFailure refusal) {
+    if (refusal.isUnauthenticated()) {
+      throw new Failure(
+          "the cluster knows no user of this kubeconfig (%s). If it calls a program to log in, such as aws or gke-gcloud-auth-plugin, which the image lacks, run this from the release's archive productify-controller on a machine where kubectl works"
+              .formatted(Failure.explain(refusal)));
     }
   }
 }
