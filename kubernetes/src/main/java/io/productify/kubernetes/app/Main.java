@@ -7,6 +7,7 @@ import io.productify.client.Failure;
 import io.productify.client.Log;
 import io.productify.control.Stabilizer;
 import io.productify.kubernetes.cluster.Restore;
+import io.productify.kubernetes.cluster.ShallowJson;
 import io.productify.kubernetes.cluster.WatchedCluster;
 import io.productify.kubernetes.reconcile.Controller;
 import io.productify.kubernetes.reconcile.Planner;
@@ -73,7 +74,7 @@ public final class Main implements Runnable {
     Controller controller =
         new Controller(
             new Controller.Setup(
-                new WatchedCluster(client),
+                new WatchedCluster(client, log),
                 planner,
                 stabilization,
                 settings.readyWithoutPlan,
@@ -120,7 +121,10 @@ public final class Main implements Runnable {
     }
     config.setRequestTimeout((int) API_LIMIT.toMillis());
     config.setRequestRetryBackoffLimit(0);
-    return new KubernetesClientBuilder().withConfig(config).build();
+    return new KubernetesClientBuilder()
+        .withConfig(config)
+        .withKubernetesSerialization(new ShallowJson())
+        .build();
   }
 
   /** The lease is given up last, so that two controllers never write at once. */

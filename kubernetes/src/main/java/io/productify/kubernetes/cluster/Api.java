@@ -66,14 +66,14 @@ record Api(KubernetesClient client) {
   }
 
   private Json send(HttpRequest.Builder request) {
-    HttpResponse<String> response;
+    HttpResponse<byte[]> response;
     try {
-      response = client.getHttpClient().sendAsync(request.build(), String.class).join();
+      response = client.getHttpClient().sendAsync(request.build(), byte[].class).join();
     } catch (CompletionException e) {
       throw new Failure(
           "the API server does not answer", Objects.requireNonNullElse(e.getCause(), e));
     }
-    Json body = Json.parse(response.body());
+    Json body = Json.parse(new String(ShallowJson.cut(response.body()), StandardCharsets.UTF_8));
     if (!response.isSuccessful()) {
       throw new ApiFailure(
           response.code(),

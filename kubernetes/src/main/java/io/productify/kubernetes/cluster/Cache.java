@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import io.fabric8.kubernetes.client.informers.cache.BasicItemStore;
 import io.productify.client.Failure;
 import io.productify.client.Json;
+import io.productify.client.Log;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +38,7 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
   private static final Duration RETRY = Duration.ofMinutes(1);
 
   private final KubernetesClient client;
+  private final Log log;
   private final Function<Json, T> parser;
   private final Function<T, Object> indexer;
   private final Function<T, Object> watched;
@@ -44,24 +46,29 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
   private final Map<Object, Set<T>> index = new HashMap<>();
   private volatile Consumer<T> listener = value -> {};
   private volatile BinaryOperator<T> heir = (next, before) -> next;
+  private volatile Optional<String> unread = Optional.empty();
+
+  /** The API server, and the log for what cannot be read of it. */
+  record Source(KubernetesClient client, Log log) {}
 
   /**
    * @param indexer returns what {@link #indexedBy} finds a value by
    */
-  Cache(KubernetesClient client, Function<Json, T> parser, Function<T, Object> indexer) {
-    this(client, parser, indexer, value -> value);
+  Cache(Source source, Function<Json, T> parser, Function<T, Object> indexer) {
+    this(source, parser, indexer, value -> value);
   }
 
   /**
    * @param watched returns the part of a value whose change is an event
    */
   Cache(
-      KubernetesClient client,
+      Source source,
       Function<Json, T> parser,
       Function<T, Object> indexer,
       Function<T, Object> watched) {
     super(object -> key(object.getMetadata()));
-    this.client = client;
+    this.client = source.client();
+    this.log = source.log();
     this.parser = parser;
     this.indexer = indexer;
     this.watched = watched;
@@ -102,34 +109,44 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
   }
 
   /**
-   * Starts like {@link #start}, but waits in the background for a kind that is not installed, or
-   * that an older role may not list.
+   * Starts like {@link #start}, but waits in the background for a kind that is not installed, that
+   * the role may not list, or whose list fails, as it does without its conversion webhook.
    */
   CompletionStage<Void> startOnceServed(String kind) {
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    attempt(kind, ended);
+    return ended;
+  }
+
+  private void attempt(String kind, CompletableFuture<Void> ended) {
+    if (ended.isDone()) {
+      return;
+    }
     try {
       requireServed(kind);
-      return start(kind);
-    } catch (ApiFailure refusal) {
-      if (!refusal.isNotFound() && !refusal.isForbidden()) {
-        throw refusal;
-      }
-      CompletableFuture<Void> ended = new CompletableFuture<>();
-      retry(kind, ended);
-      return ended;
+      var unused = start(kind).whenComplete((done, failure) -> ended.complete(null));
+      unread = Optional.empty();
+      log.mended(kind);
+    } catch (Failure failure) {
+      note(kind, failure);
+      CompletableFuture.delayedExecutor(RETRY.toSeconds(), TimeUnit.SECONDS)
+          .execute(() -> attempt(kind, ended));
     }
   }
 
-  private void retry(String kind, CompletableFuture<Void> ended) {
-    CompletableFuture.delayedExecutor(RETRY.toSeconds(), TimeUnit.SECONDS)
-        .execute(
-            () -> {
-              try {
-                requireServed(kind);
-                var unused = start(kind).whenComplete((done, failure) -> ended.complete(null));
-              } catch (Failure notYet) {
-                retry(kind, ended);
-              }
-            });
+  private void note(String kind, Failure failure) {
+    boolean absent = failure instanceof ApiFailure refusal && refusal.isNotFound();
+    boolean forbidden = failure instanceof ApiFailure refusal && refusal.isForbidden();
+    String cause = Failure.explain(failure);
+    unread = Optional.of(kind + " cannot be listed: " + cause).filter(any -> !absent && !forbidden);
+    if (!absent) {
+      log.warn(kind, "they are left out until they can be listed: " + cause);
+    }
+  }
+
+  /** Says why it is empty although there may be objects for it. */
+  Optional<String> unread() {
+    return unread;
   }
 
   private void requireServed(String kind) {
@@ -177,13 +194,7 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
 
   @Override
   public GenericKubernetesResource put(String key, GenericKubernetesResource object) {
-    T parsed = parser.apply(Json.parse(client.getKubernetesSerialization().asJson(object)));
-    T value = find(key).map(old -> heir.apply(parsed, old)).orElse(parsed);
-    Optional<T> before = replace(key, Optional.of(value));
-    if (!before.map(watched).equals(Optional.of(watched.apply(value)))) {
-      before.ifPresent(listener);
-      listener.accept(value);
-    }
+    parse(key, object).ifPresent(parsed -> keep(key, parsed));
     // The informer itself needs no more than this.
     GenericKubernetesResource stub = new GenericKubernetesResource();
     stub.setMetadata(
@@ -194,6 +205,28 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
             .withResourceVersion(object.getMetadata().getResourceVersion())
             .build());
     return super.put(key, stub);
+  }
+
+  /** An exception would end the watch of all objects. */
+  private Optional<T> parse(String key, GenericKubernetesResource object) {
+    try {
+      return Optional.of(
+          parser.apply(Json.parse(client.getKubernetesSerialization().asJson(object))));
+    } catch (RuntimeException e) {
+      log.warn(
+          object.getKind() + " " + key,
+          "it cannot be read, so its changes are ignored: " + Failure.explain(e));
+      return Optional.empty();
+    }
+  }
+
+  private void keep(String key, T parsed) {
+    T value = find(key).map(old -> heir.apply(parsed, old)).orElse(parsed);
+    Optional<T> before = replace(key, Optional.of(value));
+    if (!before.map(watched).equals(Optional.of(watched.apply(value)))) {
+      before.ifPresent(listener);
+      listener.accept(value);
+    }
   }
 
   @Override

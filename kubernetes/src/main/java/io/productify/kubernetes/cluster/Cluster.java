@@ -37,6 +37,12 @@ public interface Cluster {
 
   Wishes wishes(String namespace);
 
+  /**
+   * Says why a kind that may have a label for a workload could not be listed yet. One that is not
+   * installed, or that the controller may not list, has no labels.
+   */
+  Optional<String> unread(Target target);
+
   /** Returns the user's own workload, if Flagger has made this one of it. */
   default Optional<Target> canaryOf(Target primary) {
     return primary
@@ -78,7 +84,7 @@ public interface Cluster {
   /** Gives the user's own minimum back, and removes the record of the writes. Fails likewise. */
   void restoreMinimum(PodAutoscaler scaler);
 
-  /** Makes the resource of a label. */
+  /** Makes the resource of a label. Fails with a conflict if its name is taken. */
   void create(Autoscaler.Name name, Json spec);
 
   /** Fails if the spec has changed since it was read. */

@@ -5,6 +5,7 @@ import io.productify.client.Json;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -17,14 +18,15 @@ final class PodAutoscalers {
   private final Cache<PodAutoscaler> hpas;
   private final Cache<PodAutoscaler> scaledObjects;
 
-  PodAutoscalers(Api api) {
-    this.api = api;
-    hpas = cache(PodAutoscaler::ofHpa);
-    scaledObjects = cache(PodAutoscaler::ofScaledObject);
+  PodAutoscalers(Cache.Source source) {
+    api = new Api(source.client());
+    hpas = cache(source, PodAutoscaler::ofHpa);
+    scaledObjects = cache(source, PodAutoscaler::ofScaledObject);
   }
 
-  private Cache<PodAutoscaler> cache(Function<Json, PodAutoscaler> parser) {
-    return new Cache<>(api.client(), parser, PodAutoscaler::target, PodAutoscaler::settings)
+  private static Cache<PodAutoscaler> cache(
+      Cache.Source source, Function<Json, PodAutoscaler> parser) {
+    return new Cache<>(source, parser, PodAutoscaler::target, PodAutoscaler::settings)
         .inheriting(PodAutoscaler::after);
   }
 
@@ -62,6 +64,11 @@ final class PodAutoscalers {
         .map(one -> one.among(ofCanary))
         .sorted(Comparator.comparing(PodAutoscaler::toString))
         .toList();
+  }
+
+  /** A paused ScaledObject has no HPA that would tell of it. */
+  Optional<String> unread(Target target) {
+    return scaledObjects.unread().filter(any -> hpasOf(target).isEmpty());
   }
 
   Stream<Target> targets() {

@@ -1,6 +1,5 @@
 package io.productify.kubernetes.cluster;
 
-import io.fabric8.kubernetes.client.KubernetesClient;
 import io.productify.client.Json;
 import java.util.Comparator;
 import java.util.List;
@@ -41,12 +40,12 @@ final class Routing {
     }
   }
 
-  Routing(KubernetesClient client) {
-    services = new Cache<>(client, Service::of, Service::namespace);
+  Routing(Cache.Source source) {
+    services = new Cache<>(source, Service::of, Service::namespace);
     Route.KINDS.forEach(
         (kind, path) ->
             routes.put(
-                path, new Cache<>(client, object -> Route.of(kind, object), Route::namespace)));
+                path, new Cache<>(source, object -> Route.of(kind, object), Route::namespace)));
   }
 
   /** Returns the watches, which complete when they have ended for good. */

@@ -41,32 +41,32 @@ public final class WatchedCluster implements Cluster {
 
   private record Namespace(String name, Wishes wishes) {}
 
-  public WatchedCluster(KubernetesClient client) {
+  public WatchedCluster(KubernetesClient client, Log log) {
+    Cache.Source source = new Cache.Source(client, log);
     api = new Api(client);
-    autoscalers = new Cache<>(client, Autoscaler::of, Autoscaler::target);
-    podAutoscalers = new PodAutoscalers(api);
+    autoscalers = new Cache<>(source, Autoscaler::of, Autoscaler::target);
+    podAutoscalers = new PodAutoscalers(source);
     namespaces =
         new Cache<>(
-            client,
+            source,
             object -> new Namespace(object.text("metadata/name"), Wishes.of(object)),
             Namespace::name);
-    nodes = new Cache<>(client, Node::of, Node::name);
+    nodes = new Cache<>(source, Node::of, Node::name);
     versions =
         Map.of(
             "Deployment",
-            versions(client, "apps", "Deployment"),
+            versions(source, "apps", "Deployment"),
             "StatefulSet",
-            versions(client, "apps", "StatefulSet"),
+            versions(source, "apps", "StatefulSet"),
             Workload.ROLLOUT,
-            versions(client, "argoproj.io", Workload.ROLLOUT));
-    routing = new Routing(client);
+            versions(source, "argoproj.io", Workload.ROLLOUT));
+    routing = new Routing(source);
     workloads = new Workloads(api, target -> watched(target).map(WatchedWorkload::version));
   }
 
-  private static Cache<WatchedWorkload> versions(
-      KubernetesClient client, String group, String kind) {
+  private static Cache<WatchedWorkload> versions(Cache.Source source, String group, String kind) {
     return new Cache<>(
-        client, object -> WatchedWorkload.of(group, kind, object), one -> one.target().namespace());
+        source, object -> WatchedWorkload.of(group, kind, object), one -> one.target().namespace());
   }
 
   private Optional<WatchedWorkload> watched(Target target) {
@@ -145,6 +145,14 @@ public final class WatchedCluster implements Cluster {
   @Override
   public Wishes wishes(String namespace) {
     return namespaces.find("", namespace).map(Namespace::wishes).orElse(Wishes.NONE);
+  }
+
+  @Override
+  public Optional<String> unread(Target target) {
+    return namespaces
+        .unread()
+        .or(() -> Optional.ofNullable(versions.get(target.kind())).flatMap(Cache::unread))
+        .or(() -> podAutoscalers.unread(target));
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.productify.kubernetes.reconcile;
 
 import io.productify.client.Decision;
+import io.productify.client.Failure;
 import io.productify.client.Json;
 import io.productify.client.PlainText;
 import io.productify.control.Follower;
@@ -14,6 +15,7 @@ import io.productify.kubernetes.cluster.Workload;
 import io.productify.kubernetes.reconcile.NotReady.Reason;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -38,9 +40,13 @@ final class Assistant {
   /** The status tells so long of another tool's write. */
   private static final Duration REMARKED_FOR = Duration.ofDays(1);
 
+  /** The account of a metric in a {@link Surplus} has this before the metric's name. */
+  private static final String TARGET_OF = "target of ";
+
   private final Controller.Setup setup;
   private boolean mayPatch;
   private String overwrittenVersion = "";
+  private Instant writtenAt = Instant.EPOCH;
 
   /** The minimum that the controller stands for; empty if that is the user's own. */
   private OptionalInt raised = OptionalInt.empty();
@@ -60,7 +66,7 @@ final class Assistant {
   }
 
   /** Returns the autoscaler to assist. Fails with a conflict until the last write has been seen. */
-  PodAutoscaler find(Autoscaler resource) {
+  PodAutoscaler find(Autoscaler resource, Instant now) {
     if (setup.cluster().isCanary(resource.target())) {
       throw new NotReady(
           Reason.TARGET_IS_CANARY,
@@ -77,7 +83,9 @@ final class Assistant {
                         Reason.NO_AUTOSCALER,
                         "no HPA and no ScaledObject is known for %s: create one, or set the mode to serve"
                             .formatted(resource.target())));
-    if (scaler.version().equals(overwrittenVersion)) {
+    // A write that an admission webhook has undone makes no new version.
+    if (scaler.version().equals(overwrittenVersion)
+        && Duration.between(writtenAt, now).abs().compareTo(Conflicts.QUIET_LIMIT) < 0) {
       throw new ApiFailure(409, "the watch has not shown the last write yet");
     }
     if (!scaler.minimum().declared().isEmpty() && !scaler.minimum().isDeclared()) {
@@ -99,11 +107,18 @@ final class Assistant {
     return scaler;
   }
 
-  /** Runs a request, and names the remedy if it is forbidden. */
+  /** Runs a request, and names the remedy of a refusal. */
   static void patching(PodAutoscaler scaler, Runnable request) {
     try {
       request.run();
     } catch (ApiFailure refusal) {
+      String message = Failure.explain(refusal);
+      if (refusal.isRejected() && message.contains("spec.minReplicas: Invalid value: 0")) {
+        throw new NotReady(
+            Reason.WRITE_REFUSED,
+            "%s: an HPA can have 0 only from Kubernetes 1.37 on, so set %s to 1"
+                .formatted(message, Minimum.DECLARED));
+      }
       throw refusal.isForbidden()
           ? new NotReady(
               Reason.FORBIDDEN,
@@ -156,7 +171,9 @@ final class Assistant {
   }
 
   private void countReset(PodAutoscaler scaler, Instant now) {
-    if (resetFrom(scaler).isPresent() && !resetCounted) {
+    Minimum minimum = scaler.minimum();
+    boolean higher = minimum.isRaisedByAnother() && minimum.current() > minimum.written().orElse(0);
+    if ((higher || resetFrom(scaler).isPresent()) && !resetCounted) {
       resetCounted = true;
       // After a truce, the next reset goes on with the same fight.
       Duration inARow = resets < RESETS_OF_A_FIGHT ? TRUCE : TRUCE.multipliedBy(2);
@@ -203,6 +220,7 @@ final class Assistant {
     int minimum = pass.valueFor(count);
     patching(scaler, () -> setup.cluster().setMinimum(scaler, minimum));
     overwrittenVersion = scaler.version();
+    writtenAt = pass.now().time();
     raised = minimum > scaler.minimum().own() ? OptionalInt.of(minimum) : OptionalInt.empty();
     resetCounted = false;
   }
@@ -217,6 +235,21 @@ final class Assistant {
     look = decision.flatMap(Assistant::need).map(need -> look(pass, need));
     look.ifPresent(next -> surplus = surplus.after(next, Duration.ZERO, now));
     lookedAt = now;
+    forgetRemovedMetrics(pass.assisted().orElseThrow());
+  }
+
+  /** A ScaledObject has no metrics while it is paused, and keeps its accounts. */
+  private void forgetRemovedMetrics(PodAutoscaler scaler) {
+    List<String> targets = scaler.metrics().stream().map(one -> TARGET_OF + one.name()).toList();
+    if (!targets.isEmpty()) {
+      surplus =
+          new Surplus(
+              surplus.accounts().stream()
+                  .filter(
+                      one ->
+                          !one.setting().startsWith(TARGET_OF) || targets.contains(one.setting()))
+                  .toList());
+    }
   }
 
   private static Optional<Surplus.Need> need(Decision decision) {

@@ -11,6 +11,8 @@ import io.productify.kubernetes.cluster.Target;
 import io.productify.timeout.FixedTimeout;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +40,10 @@ public final class Controller {
   private final WorkQueue<Target> workloads;
   private final Counters counters = new Counters();
   private final Map<Autoscaler.Name, Reconciler> reconcilers = new ConcurrentHashMap<>();
+
+  /** The cause for each resource whose status cannot tell of it. */
+  private final Map<Autoscaler.Name, String> failures = new ConcurrentHashMap<>();
+
   private final WorkQueue<Autoscaler.Name> queue = new WorkQueue<>(THREADS, this::reconcile);
 
   /**
@@ -119,15 +125,16 @@ public final class Controller {
                 target.namespace() + "/" + target.name(),
                 "its minimum is not restored yet, which %s does too: %s"
                     .formatted(Restore.COMMAND, Failure.explain(e)));
-        LockSupport.parkNanos(Reconciler.AFTER_CONFLICT.toNanos());
+        LockSupport.parkNanos(Conflicts.FIRST_WAIT.toNanos());
       }
     }
   }
 
-  private Optional<Duration> reconcile(Autoscaler.Name name) {
+  Optional<Duration> reconcile(Autoscaler.Name name) {
     Optional<Autoscaler> resource = setup.cluster().autoscaler(name);
     if (resource.isEmpty()) {
       reconcilers.remove(name);
+      failures.remove(name);
       return Optional.empty();
     }
     counters.reconciles().increment();
@@ -135,12 +142,29 @@ public final class Controller {
       Reconciler reconciler = reconciler(resource.get());
       keeper.loadReason(resource.get()).ifPresent(reconciler::explainLoad);
       Duration wait = reconciler.reconcile(resource.get());
+      failures.remove(name);
       setup.log().mended(name.toString());
       return Optional.of(wait);
     } catch (RuntimeException e) {
-      counters.errors().increment();
-      setup.log().warn(name.toString(), "not reconciled: " + Failure.explain(e));
+      report(resource.get(), e);
       return Optional.of(setup.planner().interval());
+    }
+  }
+
+  /** There is no event for a resource that has just gone, or while the API server is silent. */
+  private void report(Autoscaler resource, RuntimeException failure) {
+    String text = Failure.explain(failure);
+    counters.errors().increment();
+    setup.log().warn(resource.name().toString(), "not reconciled: " + text);
+    boolean reachable =
+        failure instanceof ApiFailure refusal
+            ? !refusal.isNotFound()
+            : !(failure instanceof Failure);
+    if (!text.equals(failures.put(resource.name(), text)) && reachable) {
+      Reporter.recordEvent(
+          setup,
+          resource.reference(),
+          new Cluster.Event(false, "NotReconciled", "the status is out of date: " + text));
     }
   }
 
@@ -155,7 +179,10 @@ public final class Controller {
 
   /** Returns the metrics in Prometheus' text format. */
   public String metrics() {
-    long ready = reconcilers.values().stream().filter(Reconciler::isReady).count();
-    return counters.text(ready, reconcilers.size() - ready);
+    Map<Autoscaler.Name, Boolean> isReady = new HashMap<>();
+    reconcilers.forEach((name, reconciler) -> isReady.put(name, reconciler.isReady()));
+    failures.keySet().forEach(name -> isReady.put(name, false));
+    int ready = Collections.frequency(isReady.values(), true);
+    return counters.text(ready, isReady.size() - ready);
   }
 }

@@ -33,7 +33,7 @@ final class Keeper {
   private final Cluster cluster;
   private final Map<Target, Long> askedInInterval = new ConcurrentHashMap<>();
   private final Map<Target, String> warned = new ConcurrentHashMap<>();
-
+  private final Map<Target, Conflicts> conflicts = new ConcurrentHashMap<>();
   private final Map<Target, String> loadReasons = new ConcurrentHashMap<>();
 
   Keeper(Controller.Setup setup) {
@@ -50,13 +50,15 @@ final class Keeper {
         keepResource(target);
       }
       warned.remove(target);
+      conflicts.remove(target);
       return Optional.of(untilTheNextInterval()).filter(any -> askedInInterval.containsKey(target));
     } catch (RuntimeException failure) {
-      if (failure instanceof ApiFailure refusal && refusal.isConflict()) {
-        return Optional.of(Reconciler.AFTER_CONFLICT);
+      Optional<Duration> retry =
+          conflicts.computeIfAbsent(target, any -> new Conflicts(setup)).quietRetry(failure);
+      if (retry.isEmpty()) {
+        warn(target, Failure.explain(failure));
       }
-      warn(target, Failure.explain(failure));
-      return Optional.of(setup.planner().interval());
+      return retry.or(() -> Optional.of(setup.planner().interval()));
     }
   }
 
@@ -121,6 +123,10 @@ final class Keeper {
                 one ->
                     LabelledSpec.of(
                         one, wishes(target).toList(), cluster.wishes(target.namespace())));
+    Optional<String> unread = cluster.unread(target);
+    if (unread.isPresent() && (wanted.isPresent() || !own.isEmpty())) {
+      throw new Failure("not all labels are known, so nothing changes: " + unread.get());
+    }
     Optional<Autoscaler> kept =
         wanted.flatMap(
             spec -> own.stream().filter(one -> one.name().equals(spec.name())).findAny());
@@ -133,6 +139,7 @@ final class Keeper {
 
   private void apply(LabelledSpec wanted, Optional<Autoscaler> present) {
     Target target = wanted.scaler().target();
+    requireFreeName(wanted.name(), target);
     ChosenLoad load = wanted.searchesItsLoad() ? load(target, present) : wanted.namedLoad();
     Json spec = wanted.with(load);
     if (!load.reason().isEmpty()) {
@@ -143,6 +150,17 @@ final class Keeper {
       setup.log().info(wanted.name() + ": made for the label " + Wishes.MODE);
     } else if (!present.get().spec().equals(spec)) {
       cluster.replaceSpec(present.get(), spec);
+    }
+  }
+
+  /** It is a conflict that passes if the label of another workload is about to give the name up. */
+  private void requireFreeName(Autoscaler.Name name, Target target) {
+    Optional<Target> other = cluster.autoscaler(name).map(Autoscaler::target);
+    if (other.isPresent() && !other.get().equals(target)) {
+      throw new ApiFailure(
+          409,
+          "the name %s is taken by a resource for %s: delete that resource, or write one for %s"
+              .formatted(name.name(), other.get(), target));
     }
   }
 
@@ -182,10 +200,12 @@ final class Keeper {
 
   private void warn(Target target, String text) {
     if (!text.equals(warned.put(target, text))) {
-      cluster.podAutoscalers(target).stream()
+      Stream.concat(
+              cluster.podAutoscalers(target).stream().map(PodAutoscaler::reference),
+              cluster.autoscalers(target).stream().map(Autoscaler::reference))
           .findFirst()
           .ifPresentOrElse(
-              scaler -> tell(scaler.reference(), new Cluster.Event(false, "NotApplied", text)),
+              about -> tell(about, new Cluster.Event(false, "NotApplied", text)),
               () -> setup.log().warn(target.namespace() + "/" + target.name(), text));
     }
   }

@@ -15,6 +15,7 @@ final class NotReady extends Failure {
     TARGET_IS_CANARY("TargetIsCanary"),
     TARGET_NOT_FOUND("TargetNotFound"),
     FORBIDDEN("Forbidden"),
+    WRITE_REFUSED("WriteRefused"),
     API_UNAVAILABLE("ApiUnavailable"),
     SCALED_TO_ZERO("ScaledToZero"),
     INVALID_SPEC("InvalidSpec"),
@@ -53,6 +54,14 @@ final class NotReady extends Failure {
     if (failure instanceof ApiFailure refusal && refusal.isForbidden()) {
       return new NotReady(
           Reason.FORBIDDEN, message + ": add the kind to the chart's value scaleTargets");
+    }
+    if (failure instanceof ApiFailure refusal && refusal.isConflict()) {
+      return new NotReady(
+          Reason.WRITE_REFUSED, message + ": stop the tool that keeps changing the object");
+    }
+    if (failure instanceof ApiFailure refusal && refusal.isRejected()) {
+      return new NotReady(
+          Reason.WRITE_REFUSED, message + ": change that rule, or the limits of the resource");
     }
     return failure instanceof NotReady known
         ? known

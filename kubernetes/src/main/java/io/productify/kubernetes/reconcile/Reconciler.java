@@ -9,7 +9,6 @@ import io.productify.control.Plan;
 import io.productify.control.Result;
 import io.productify.control.State;
 import io.productify.control.Surplus;
-import io.productify.kubernetes.cluster.ApiFailure;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.PodAutoscaler;
 import io.productify.kubernetes.cluster.Workload;
@@ -27,11 +26,9 @@ import java.util.OptionalInt;
  */
 final class Reconciler {
 
-  /** The wait after a write has met a newer version of the workload. */
-  static final Duration AFTER_CONFLICT = Duration.ofMillis(200);
-
   private final Controller.Setup setup;
   private final Reporter reporter;
+  private final Conflicts conflicts;
 
   private final Answers answers;
   private State state = State.NONE;
@@ -47,6 +44,7 @@ final class Reconciler {
     Json status = setup.cluster().status(resource);
     this.setup = setup;
     this.reporter = new Reporter(status, setup, counters);
+    this.conflicts = new Conflicts(setup);
     this.answers = new Answers(setup);
     this.assistant = new Assistant(setup, Assistance.savedIn(status));
     this.lastSeen = resource;
@@ -90,12 +88,15 @@ final class Reconciler {
       Pass pass = pass(resource, workload.get(), now);
       observe(pass);
       if (!pass.standsBy() && restore(pass)) {
+        conflicts.end();
         return setup.planner().interval();
       }
       status = pass.standsBy() ? standBy(pass) : scale(pass);
+      conflicts.end();
     } catch (Failure failure) {
-      if (failure instanceof ApiFailure refusal && refusal.isConflict()) {
-        return AFTER_CONFLICT;
+      Optional<Duration> retry = conflicts.quietRetry(failure);
+      if (retry.isPresent()) {
+        return retry.get();
       }
       NotReady cause = NotReady.of(failure);
       answers.forget();
@@ -114,7 +115,8 @@ final class Reconciler {
   }
 
   private Pass pass(Autoscaler resource, Workload workload, Moment now) {
-    assisted = resource.assists() ? Optional.of(assistant.find(resource)) : Optional.empty();
+    assisted =
+        resource.assists() ? Optional.of(assistant.find(resource, now.time())) : Optional.empty();
     assisted
         .flatMap(scaler -> assistant.notice(scaler, now.time()))
         .ifPresent(text -> reporter.overwritten(resource, text));

@@ -175,6 +175,11 @@ final class Reporter {
   static void tell(Controller.Setup setup, Reference about, Cluster.Event event) {
     String subject = about.namespace() + "/" + about.name();
     setup.log().info((event.normal() ? "" : "warning: ") + subject + ": " + event.message());
+    recordEvent(setup, about, event);
+  }
+
+  /** Never fails. */
+  static void recordEvent(Controller.Setup setup, Reference about, Cluster.Event event) {
     try {
       setup.cluster().record(about, event, setup.clock().instant());
     } catch (Failure e) {

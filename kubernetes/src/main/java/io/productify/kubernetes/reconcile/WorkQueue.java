@@ -59,19 +59,25 @@ final class WorkQueue<K> {
 
   private void run(K key) {
     synchronized (this) {
-      waiting.remove(key);
-      // A task that was cancelled just as it began comes here too.
+      // A task that was cancelled just as it began comes here too, and stands for its successor.
+      Optional.ofNullable(waiting.remove(key)).ifPresent(planned -> planned.cancel(false));
       if (running.putIfAbsent(key, false) != null) {
         return;
       }
     }
-    Optional<Duration> next = task.apply(key);
-    synchronized (this) {
-      if (Boolean.TRUE.equals(running.remove(key))) {
-        schedule(key, Duration.ZERO);
-      } else {
-        next.ifPresent(delay -> schedule(key, delay));
-      }
+    Optional<Duration> next = Optional.empty();
+    try {
+      next = task.apply(key);
+    } finally {
+      finish(key, next);
+    }
+  }
+
+  private synchronized void finish(K key, Optional<Duration> next) {
+    if (Boolean.TRUE.equals(running.remove(key))) {
+      schedule(key, Duration.ZERO);
+    } else {
+      next.ifPresent(delay -> schedule(key, delay));
     }
   }
 }

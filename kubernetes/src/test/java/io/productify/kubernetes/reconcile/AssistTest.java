@@ -364,4 +364,18 @@ class AssistTest {
     assertThat(cluster.events)
         .containsExactly("Scaled minimum 1 -> 0: why", "Scaled minimum 0 -> 3: why");
   }
+
+  @Test
+  void theCostOfATargetGoesWithItsMetric() {
+    cluster.replicas = 9;
+    at(0, plan(6));
+    at(15, plan(6));
+    assertThat(cluster.status.list("assist/surplus")).hasSize(1);
+
+    cluster.apply(
+        "{spec:{metrics:[{type:Pods,pods:{metric:{name:sessions},target:{type:AverageValue,averageValue:'5'}}}]}}");
+    at(30, plan(6));
+
+    assertThat(cluster.status.list("assist/surplus")).isEmpty();
+  }
 }

@@ -57,6 +57,13 @@ final class FakeCluster implements Cluster {
   boolean mayPatch = true;
   boolean switchedOff;
   int conflicts;
+  Optional<ApiFailure> refusesMinimum = Optional.empty();
+  Optional<ApiFailure> refusesStatus = Optional.empty();
+
+  /** Whether an admission webhook turns each write of the minimum into none. */
+  boolean dropsMinimum;
+
+  Optional<String> unread = Optional.empty();
   private int version;
 
   final List<Integer> scales = new ArrayList<>();
@@ -123,6 +130,11 @@ final class FakeCluster implements Cluster {
   }
 
   @Override
+  public Optional<String> unread(Target target) {
+    return unread;
+  }
+
+  @Override
   public Set<Target> targets() {
     return Set.of(TARGET);
   }
@@ -146,10 +158,15 @@ final class FakeCluster implements Cluster {
 
   @Override
   public void setMinimum(PodAutoscaler read, int count) {
-    store(Manifests.withMinimum(unchanged(read), read, count));
+    if (!dropsMinimum) {
+      store(Manifests.withMinimum(unchanged(read), read, count));
+    }
   }
 
   private Json unchanged(PodAutoscaler read) {
+    if (refusesMinimum.isPresent()) {
+      throw refusesMinimum.get();
+    }
     Json object = scaler.orElseThrow();
     if (conflicts-- > 0 || !object.text("metadata/resourceVersion").equals(read.version())) {
       throw new ApiFailure(409, "the object has been modified");
@@ -159,6 +176,10 @@ final class FakeCluster implements Cluster {
 
   @Override
   public void create(Autoscaler.Name name, Json spec) {
+    if (autoscaler(name).isPresent()) {
+      throw new ApiFailure(
+          409, "productifyautoscalers.productify.io \"%s\" already exists".formatted(name.name()));
+    }
     Target target =
         new Target(
             "prod", "apps", spec.text("scaleTargetRef/kind"), spec.text("scaleTargetRef/name"));
@@ -196,7 +217,7 @@ final class FakeCluster implements Cluster {
 
   @Override
   public Optional<Autoscaler> autoscaler(Autoscaler.Name name) {
-    return Optional.empty();
+    return resources.stream().filter(one -> one.name().equals(name)).findAny();
   }
 
   @Override
@@ -237,6 +258,9 @@ final class FakeCluster implements Cluster {
 
   @Override
   public void writeStatus(Autoscaler resource, Json written) {
+    if (refusesStatus.isPresent()) {
+      throw refusesStatus.get();
+    }
     status = written;
     statusWrites++;
   }

@@ -209,4 +209,27 @@ class KeeperTest {
     assertThat(specs()).isEqualTo(before).hasSize(1).noneMatch(spec -> spec.has("load/maxWait"));
     assertThat(cluster.events).singleElement().asString().endsWith("name it in productify.io/load");
   }
+
+  @Test
+  void aLabelThatCannotBeReadIsNotTakenForRemoved() {
+    List<Json> before = specs();
+    cluster.ofNamespace = Wishes.NONE;
+    cluster.unread = Optional.of("v1/namespaces cannot be read");
+
+    assertThat(specs()).isEqualTo(before);
+    assertThat(cluster.events).singleElement().asString().contains("v1/namespaces");
+  }
+
+  @Test
+  void aDeletedAutoscalerLeavesNoTimerAndNoReason() {
+    answer = "{load:cpu,reason:why}";
+    specs();
+    Autoscaler made = cluster.resources.get(0);
+    assertThat(keeper.loadReason(made)).contains("why");
+
+    cluster.scaler = Optional.empty();
+
+    assertThat(keeper.keep(FakeCluster.TARGET)).isEmpty();
+    assertThat(keeper.loadReason(made)).isEmpty();
+  }
 }

@@ -52,4 +52,22 @@ class WorkQueueTest {
 
     assertThat(runs).hasValue(2);
   }
+
+  @Test
+  void aTaskThatHasThrownRunsAfterTheNextChange() throws InterruptedException {
+    WorkQueue<String> failing =
+        new WorkQueue<>(
+            1,
+            key -> {
+              begun.release();
+              throw new IllegalStateException("a bug");
+            });
+
+    failing.add("a");
+    awaitRun();
+    failing.add("a");
+
+    awaitRun();
+    failing.stop(Duration.ofMinutes(1));
+  }
 }
