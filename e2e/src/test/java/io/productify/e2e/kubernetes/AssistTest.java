@@ -263,6 +263,44 @@ class AssistTest {
     return command.log().lines();
   }
 
+  /** The writes are those of Flagger 1.44.0 in {@code hpa_reconciler.go}; it does not run here. */
+  @Test
+  void aPromotionOfFlaggerLeavesTheUsersMinimumAndItsCopyOfTheLabelCountsForNothing() {
+    String hpas = "/apis/autoscaling/v2/namespaces/default/horizontalpodautoscalers";
+    String label = "metadata: {labels: {productify.io/mode: observe}, ";
+    cluster.api.create(hpas, HPA.formatted("wiki", 3).replace("metadata: {", label));
+    Workload canary = cluster.deployment("wiki").create(1, 0);
+    Workload primary = cluster.deployment("wiki-primary").create(3, 0);
+    cluster.api.create(
+        hpas + "?fieldManager=flagger",
+        HPA.formatted("wiki-primary", 3)
+            .replace(
+                "metadata: {",
+                label
+                    + "ownerReferences: [{apiVersion: flagger.app/v1beta1, kind: Canary, name: wiki, uid: '1'}], "));
+    lead();
+    String made = cluster.deployment("hpa-wiki-primary").resource();
+    Await.until("the resource", () -> cluster.api.has(made));
+    cluster.api.patch(
+        hpas + "/wiki",
+        "{'metadata':{'labels':null,'annotations':{'productify.io/min-replicas':'3'}},'spec':{'minReplicas':null}}");
+    Await.until("the end of the resource", () -> !cluster.api.has(made));
+
+    primary.autoscale("mode: assist, static: {numServers: 6}");
+    awaitMinimum(primary, 6, "3");
+    for (int step = 0; step < 4; step++) {
+      cluster.api.patch(
+          hpas + "/wiki-primary?fieldManager=flagger",
+          "{'spec':{'minReplicas':%d}}".formatted(hpa(canary).number("spec/minReplicas")));
+      awaitMinimum(primary, 6, "3");
+    }
+
+    assertThat(primary.awaitEvent("MinimumOverwritten"))
+        .contains("flagger has set minReplicas to 1", "behavior.scaleDown");
+    cluster.api.delete(primary.resource());
+    awaitMinimum(primary, 3, "");
+  }
+
   /** The objects are those that Flagger makes; it does not run here. */
   @Test
   void theLabelOnACanaryAssistsItsPrimaryAndFindsItsRoute() {
@@ -561,17 +599,49 @@ class AssistTest {
    metadata: {name: resting, annotations: {autoscaling.keda.sh/paused: 'true'}}
    spec: {scaleTargetRef: {name: resting}, triggers: [{type: cpu, metadata: {value: '50'}}]}
    """);
-    ChildProcess controller = lead();
+    lead();
     Workload resting =
         cluster.deployment("resting").create(2, 0).autoscale("static: {numServers: 3}");
 
     assertThat(resting.awaitCondition("ConflictingAutoscaler")).contains("ScaledObject resting");
     assertThat(cluster.plane.scales(resting)).isEmpty();
 
-    controller.close();
-    cluster.api.delete(resting.resource());
     String created = installed ? scaledObjects + "/resting" : definition;
     cluster.api.delete(created);
     Await.until("its end", () -> !cluster.api.has(created));
+
+    // The controller outlives the kind that it has watched.
+    resting.awaitReady(3);
+    planFor(resting, 1);
+    resting.awaitReady(1);
+    cluster.api.delete(resting.resource());
+  }
+
+  /** The schema cannot look into the parameters, and the API server takes this depth. */
+  @Test
+  void aMalformedResourceIsNamedAndHidesNoOther() {
+    Workload deep =
+        cluster
+            .deployment("deep")
+            .autoscale(
+                "maxReplicas: 3, load: {name: cpu, parameters: {schedule: %s%s}}"
+                    .formatted("[".repeat(5000), "]".repeat(5000)));
+    try {
+      lead();
+      Workload plain = withHpa("plain", 0).autoscale("mode: assist, static: {numServers: 3}");
+
+      awaitMinimum(plain, 3, "2");
+      cluster.deployment("deep").create(1, 0);
+      Await.until(
+          "its status",
+          () ->
+              cluster
+                  .plane
+                  .run("kubectl", "get pfy deep --output jsonpath={.status.conditions[0].message}")
+                  .orThrow()
+                  .contains("load.parameters.schedule"));
+    } finally {
+      cluster.api.delete(deep.resource());
+    }
   }
 }
