@@ -72,6 +72,23 @@ groups:
           summary: 'retries seem to keep {{ $labels.app }} overloaded on its most replicas: scaling cannot end this, so shed load or pause the retries'
           runbook: docs/how-to/runbook.md#productifyretrystorm
 
+      - alert: ProductifyStoreDown
+        expr: max by (instance) (pfy_decisions_store_up) == 0
+        for: 10m
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $labels.instance }} cannot write to its database: decisions and learned state are not saved'
+          runbook: docs/how-to/runbook.md#productifystoredown
+
+      - alert: ProductifyStoreTooSmall
+        expr: sum(increase(pfy_decisions_evicted_total{kind="oldest"}[6h])) > 0
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'the decision log is at its size limit, and deletes changes before their retention ends'
+          runbook: docs/how-to/runbook.md#productifystoretoosmall
+
       - alert: ProductifyLoadInDoubt
         expr: sum(rate(pfy_safety_corrections_total{kind="doubt"}[5m])) > 0
         for: 15m

@@ -556,6 +556,42 @@ tests:
         alertname: ProductifyScaleUpRefused
         exp_alerts: []
 
+  - name: a store that stays down is a ticket, and a short outage is none
+    interval: 1m
+    input_series:
+      - series: 'pfy_decisions_store_up{instance="one"}'
+        values: '1x4 0x4 1x9 0x19'
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: ProductifyStoreDown
+        exp_alerts: []
+      - eval_time: 35m
+        alertname: ProductifyStoreDown
+        exp_alerts:
+          - exp_labels: {severity: ticket, instance: one}
+            exp_annotations:
+              summary: 'one cannot write to its database: decisions and learned state are not saved'
+              runbook: docs/how-to/runbook.md#productifystoredown
+
+  - name: a store that deletes changes is a ticket, and one that deletes unchanged decisions is none
+    interval: 1m
+    input_series:
+      - series: 'pfy_decisions_evicted_total{kind="unchanged"}'
+        values: '0+1000x30'
+      - series: 'pfy_decisions_evicted_total{kind="oldest"}'
+        values: '0x19 1000x10'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: ProductifyStoreTooSmall
+        exp_alerts: []
+      - eval_time: 25m
+        alertname: ProductifyStoreTooSmall
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: 'the decision log is at its size limit, and deletes changes before their retention ends'
+              runbook: docs/how-to/runbook.md#productifystoretoosmall
+
   - name: a retry storm pages once it has lasted three minutes
     interval: 1m
     input_series:

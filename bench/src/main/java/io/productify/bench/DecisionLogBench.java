@@ -2,6 +2,7 @@ package io.productify.bench;
 
 import io.productify.optimizer.adapters.sql.Database;
 import io.productify.optimizer.adapters.sql.LogWriter;
+import io.productify.optimizer.adapters.sql.Retention;
 import io.productify.optimizer.adapters.sql.WriterStatus;
 import io.productify.optimizer.forecast.accuracy.ForecastHealth;
 import io.productify.optimizer.learn.headroom.SloStatus;
@@ -65,7 +66,10 @@ public final class DecisionLogBench {
     Database place = new Database(arguments[0], login);
     LogWriter.Settings settings =
         new LogWriter.Settings(
-            Integer.parseInt(arguments[3]), Duration.ofDays(7), 1000, Duration.ofSeconds(60));
+            Integer.parseInt(arguments[3]),
+            new Retention(Duration.ofDays(7), Duration.ofDays(400), OptionalInt.empty(), 0),
+            1000,
+            Duration.ofSeconds(60));
     LogWriter writer = new LogWriter(place, settings, InstantSource.system(), System::nanoTime);
     writer.start(facts -> {});
     double[] micros = new double[rate * seconds];

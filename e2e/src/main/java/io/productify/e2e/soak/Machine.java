@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  */
 final class Machine implements AutoCloseable {
   private static final String DISK_SIZE = "size=2g";
+  private static final long LEAST_FILLER_BYTES = 16 << 20;
 
   private final File log;
   private final Path disk;
@@ -66,19 +67,15 @@ final class Machine implements AutoCloseable {
     clock.shift(seconds);
   }
 
-  /** Fills the disk: it reduces its size to that of its files. */
+  /** Fills the disk with a file that is no part of the store. */
   void fillDisk() {
     try {
       long used =
           Files.getFileStore(disk).getTotalSpace() - Files.getFileStore(disk).getUsableSpace();
-      // Something may be written in between, and then the size is refused.
-      long page = 4096;
-      for (int more = 0;
-          !run("mount", "-o", "remount,size=" + (used + more * page), disk.toString());
-          more++) {
-        if (more > 1000) {
-          throw new IllegalStateException(disk + " cannot be filled; see " + log);
-        }
+      // The file system shrinks first, because the filler takes memory.
+      require("mount", "-o", "remount,size=" + (2 * used + LEAST_FILLER_BYTES), disk.toString());
+      if (run("dd", "if=/dev/zero", "of=" + disk.resolve("filler"), "bs=1M")) {
+        throw new IllegalStateException(disk + " cannot be filled; see " + log);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot tell how full " + disk + " is", e);
@@ -86,6 +83,7 @@ final class Machine implements AutoCloseable {
   }
 
   void freeDisk() {
+    require("rm", disk.resolve("filler").toString());
     require("mount", "-o", "remount," + DISK_SIZE, disk.toString());
   }
 

@@ -176,6 +176,7 @@ final class Questions {
   void lookForRows(Duration limit) {
     // Answers keep coming, and the newest are never in the log yet.
     Map<String, Asked> missing = new HashMap<>(promised);
+    promised.keySet().removeAll(missing.keySet());
     try {
       Await.until("that all decisions are in the log", limit, () -> areAllLogged(missing));
     } catch (NotInTimeException e) {

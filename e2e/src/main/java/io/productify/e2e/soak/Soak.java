@@ -130,6 +130,10 @@ public record Soak(Duration length, Duration interval, int applications, long se
   }
 
   private void endure(Fault fault, double seconds, Stand stand, Questions questions) {
+    if (fault == Fault.DISK_FULL) {
+      // A store without room may delete its oldest rows.
+      questions.lookForRows(recoveryLimit());
+    }
     Journal journal = stand.journal;
     journal.began(fault);
     double began = stand.workload.now();

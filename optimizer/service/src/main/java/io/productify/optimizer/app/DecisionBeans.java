@@ -9,8 +9,10 @@ import io.productify.optimizer.adapters.recording.RecordingWriter;
 import io.productify.optimizer.adapters.sql.Database;
 import io.productify.optimizer.adapters.sql.FrameTable;
 import io.productify.optimizer.adapters.sql.LogWriter;
+import io.productify.optimizer.adapters.sql.Retention;
 import io.productify.optimizer.adapters.sql.SqlDecisionLog;
 import io.productify.optimizer.adapters.sql.SqlStateStore;
+import io.productify.optimizer.adapters.sql.StoreSize;
 import io.productify.optimizer.adapters.sql.WriterStatus;
 import io.productify.optimizer.api.Evidence;
 import io.productify.optimizer.pipeline.DecisionListener;
@@ -45,6 +47,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jboss.logging.Logger;
 
 /** Builds the decision log, and restores from it the state before a restart. */
@@ -93,10 +96,13 @@ class DecisionBeans {
     LogWriter.Settings settings =
         new LogWriter.Settings(
             keys.queue(),
-            Duration.ofDays(keys.retentionDays()),
+            new Retention(
+                Duration.ofDays(keys.retentionDays()),
+                Duration.ofDays(keys.stateRetentionDays()),
+                keys.maxMegabytes(),
+                config.recording().maxMegabytes()),
             config.servingCapacity(),
-            FLUSH,
-            config.recording().maxMegabytes());
+            FLUSH);
     return new Store(
         database.map(place -> new LogWriter(place, settings, scheduler, scheduler::nanoTime)));
   }
@@ -208,12 +214,34 @@ class DecisionBeans {
           .tag("reason", reason.label())
           .register(meters);
     }
+    for (WriterStatus.Eviction kind : WriterStatus.Eviction.values()) {
+      FunctionCounter.builder("pfy_decisions_evicted", status, s -> s.evicted(kind))
+          .description("rows deleted before their time to keep the size limit, by kind")
+          .tag("kind", kind.label())
+          .register(meters);
+    }
+    Gauge.builder("pfy_decisions_store_bytes", status, s -> bytes(s, StoreSize::bytes))
+        .description("size of the store without its free pages")
+        .register(meters);
+    Gauge.builder("pfy_decisions_store_limit_bytes", status, s -> bytes(s, StoreSize::limitBytes))
+        .description("size above which rows are deleted before their time")
+        .register(meters);
     Gauge.builder("pfy_decisions_queue_depth", writer, LogWriter::depth)
         .description("rows that wait to be written to the decision log")
         .register(meters);
     Gauge.builder("pfy_decisions_store_up", status, s -> s.isUp() ? 1 : 0)
         .description("whether the last write to the decision log succeeded")
         .register(meters);
+  }
+
+  /** Returns NaN for a size that is not measured yet, and for a missing limit. */
+  private static double bytes(WriterStatus status, ToLongFunction<StoreSize> figure) {
+    return status.size().stream()
+        .mapToLong(figure)
+        .filter(bytes -> bytes < Long.MAX_VALUE)
+        .asDoubleStream()
+        .findFirst()
+        .orElse(Double.NaN);
   }
 
   @Produces

@@ -2,6 +2,8 @@ package io.productify.optimizer.adapters.sql;
 
 import io.productify.optimizer.plan.request.Stage;
 import java.math.BigDecimal;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
@@ -33,6 +35,16 @@ final class Cells {
             others.stream()
                 .map(name -> name + " = excluded." + name)
                 .collect(Collectors.joining(", ")));
+  }
+
+  /** Runs a statement, and returns the number of rows that it has changed. */
+  static int update(Connection connection, String sql, Object... values) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (int i = 0; i < values.length; i++) {
+        statement.setObject(i + 1, values[i]);
+      }
+      return statement.executeUpdate();
+    }
   }
 
   static String counts(List<Integer> counts) {

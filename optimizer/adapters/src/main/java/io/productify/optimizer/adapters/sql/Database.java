@@ -49,6 +49,10 @@ public record Database(String url, Optional<Credentials> credentials) {
   /** Error codes of SQLite: the file is damaged, or not a database. */
   private static final Set<Integer> SQLITE_DAMAGED = Set.of(11, 26);
 
+  private static final int SQLITE_FULL = 13;
+
+  private static final String POSTGRESQL_FULL = "53100";
+
   private static final int MOST_CHARACTERS = 300;
 
   /**
@@ -106,7 +110,7 @@ public record Database(String url, Optional<Credentials> credentials) {
     return url.startsWith(SQLITE);
   }
 
-  private Path file() {
+  Path file() {
     return Path.of(fileOf(url)).toAbsolutePath();
   }
 
@@ -118,7 +122,8 @@ public record Database(String url, Optional<Credentials> credentials) {
   /** Opens a connection for writing, and creates a missing SQLite file with its folder. */
   Connection openForWriting() throws SQLException {
     if (!isSqlite()) {
-      return openPostgresql();
+      // Of several hosts, the first may have become a standby.
+      return openPostgresql("primary");
     }
     Path folder = file().getParent();
     try {
@@ -139,7 +144,7 @@ public record Database(String url, Optional<Credentials> credentials) {
   /** Opens a connection that can only read; a missing SQLite file is an error. */
   Connection openForReading() throws SQLException {
     if (!isSqlite()) {
-      Connection connection = openPostgresql();
+      Connection connection = openPostgresql("any");
       connection.setReadOnly(true);
       return connection;
     }
@@ -159,7 +164,7 @@ public record Database(String url, Optional<Credentials> credentials) {
     return config;
   }
 
-  private Connection openPostgresql() throws SQLException {
+  private Connection openPostgresql(String serverType) throws SQLException {
     Properties properties = new Properties();
     credentials.ifPresent(
         login -> {
@@ -171,6 +176,7 @@ public record Database(String url, Optional<Credentials> credentials) {
     properties.setProperty("loginTimeout", CONNECT_SECONDS);
     properties.setProperty("socketTimeout", ANSWER_SECONDS);
     properties.setProperty("tcpKeepAlive", "true");
+    properties.setProperty("targetServerType", serverType);
     return open(properties);
   }
 
@@ -185,6 +191,14 @@ public record Database(String url, Optional<Credentials> credentials) {
     boolean damaged = isSqlite() && SQLITE_DAMAGED.contains(cause.getErrorCode());
     String remedy = damaged ? " (move the file away, and a new one is created)" : "";
     return new LogUnavailableException(place() + ": " + line + remedy, cause);
+  }
+
+  /** Tells whether an error is that of a full disk. */
+  boolean isFull(LogUnavailableException error) {
+    return error.getCause() instanceof SQLException cause
+        && (isSqlite()
+            ? cause.getErrorCode() == SQLITE_FULL
+            : POSTGRESQL_FULL.equals(cause.getSQLState()));
   }
 
   /** Tells whether an error is the fault of a row, and not of the database. */

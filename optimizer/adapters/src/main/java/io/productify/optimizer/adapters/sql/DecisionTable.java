@@ -22,6 +22,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -232,22 +233,26 @@ final class DecisionTable {
     statement.setDouble(7, shadow.millis());
   }
 
-  /** Deletes a batch of rows from before a time, and returns whether there may be more. */
-  static boolean deleteBefore(Connection connection, long millis) throws SQLException {
-    int decisions = delete(connection, "decisions", "id", millis);
-    int shadows = delete(connection, "decision_shadows", "decision_id", millis);
-    return decisions >= DELETED || shadows >= DELETED;
-  }
-
-  private static int delete(Connection connection, String table, String key, long beforeMillis)
-      throws SQLException {
+  /**
+   * Deletes the oldest rows from before a time, and returns their number in the table that had
+   * more.
+   */
+  static int deleteBefore(Connection connection, long millis, int rows) throws SQLException {
     String sql =
         "delete from %1$s where %2$s in"
-            + " (select %2$s from %1$s where at_millis < ? order by at_millis limit %3$d)";
-    try (PreparedStatement statement =
-        connection.prepareStatement(sql.formatted(table, key, DELETED))) {
-      statement.setLong(1, beforeMillis);
-      return statement.executeUpdate();
+            + " (select %2$s from %1$s where at_millis < ? order by at_millis limit ?)";
+    return Math.max(
+        Cells.update(connection, sql.formatted("decisions", "id"), millis, rows),
+        Cells.update(connection, sql.formatted("decision_shadows", "decision_id"), millis, rows));
+  }
+
+  /** Deletes decisions with the plans of their shadow engines. */
+  static void delete(Connection connection, List<String> ids) throws SQLException {
+    if (!ids.isEmpty()) {
+      String marks = " in (" + String.join(", ", Collections.nCopies(ids.size(), "?")) + ")";
+      Cells.update(connection, "delete from decisions where id" + marks, ids.toArray());
+      Cells.update(
+          connection, "delete from decision_shadows where decision_id" + marks, ids.toArray());
     }
   }
 

@@ -40,11 +40,8 @@ public record FrameTable(Database database) implements FrameStore {
     }
   }
 
-  /**
-   * Deletes a batch of the rows that are too old or have no room, and tells whether there may be
-   * more.
-   */
-  static boolean trim(Connection connection, long beforeMillis, long maxBytes) throws SQLException {
+  /** Deletes a batch of the rows that are too old or have no room, and returns their number. */
+  static int trim(Connection connection, long beforeMillis, long maxBytes) throws SQLException {
     try (PreparedStatement statement =
         connection.prepareStatement(
             """
@@ -57,7 +54,7 @@ public record FrameTable(Database database) implements FrameStore {
       statement.setInt(1, DecisionTable.DELETED);
       statement.setLong(2, beforeMillis);
       statement.setLong(3, maxBytes);
-      return statement.executeUpdate() >= DecisionTable.DELETED;
+      return statement.executeUpdate();
     }
   }
 

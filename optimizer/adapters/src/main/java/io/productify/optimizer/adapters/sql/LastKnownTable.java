@@ -9,6 +9,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,6 +66,14 @@ final class LastKnownTable {
           + " in ((?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?), (?, ?, ?, ?),"
           + " (?, ?, ?, ?))"
           + " and (written_by is null or written_by <> ?)";
+
+  /** The size of a replica may have no application, and then belongs to its group. */
+  private static final String RENEW =
+      """
+      update last_known set at_millis = ? where at_millis < ? and (
+        exists (select 1 from decisions d where d.app = last_known.app and d.at_millis >= ?)
+        or (app = '' and exists (select 1 from decisions d where d.task_group = last_known.task_group and d.at_millis >= ?)))
+      """;
 
   private static final int KEY_COLUMNS = 4;
   private static final int VALUE_COLUMNS = 8;
@@ -145,6 +154,21 @@ final class LastKnownTable {
     for (int i = 0; i < all.length; i++) {
       statement.setObject(6 + i, all[i]);
     }
+  }
+
+  /**
+   * Deletes the facts of applications that have not asked for a time, and returns their number. A
+   * fact is written only when it changes, so those of the applications in the last day's decisions
+   * are first dated to yesterday. That is too early to keep out a new value.
+   */
+  static int expire(Connection connection, long nowMillis, Duration unused) throws SQLException {
+    long day = Duration.ofDays(1).toMillis();
+    long yesterday = nowMillis - day;
+    Cells.update(connection, RENEW, yesterday, yesterday - day, yesterday, yesterday);
+    return Cells.update(
+        connection,
+        "delete from last_known where at_millis < ?",
+        yesterday - day - unused.toMillis());
   }
 
   /** Returns the facts of a target that other instances wrote. */

@@ -43,7 +43,6 @@ public final class LogWriter implements LogQueue, AutoCloseable {
    */
   private static final long LOOK_MILLIS = 500;
 
-  private static final long DELETE_NANOS = TimeUnit.SECONDS.toNanos(60);
   private static final long LAST_TRIES_MILLIS = 100;
 
   private final Database database;
@@ -66,36 +65,21 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   private volatile long deadlineNanos = Long.MAX_VALUE;
   private Consumer<StateRecord> restore = fact -> {};
   private long factsDueNanos;
-  private long deleteDueNanos;
 
   /**
    * The limits of the log.
    *
    * @param queue largest number of waiting rows, at least 1
-   * @param retention age at which decisions are deleted, at least a day
+   * @param retention which rows are kept
    * @param facts largest number of facts of a kind, at least 1
    * @param flush time to write the waiting rows when the service stops
-   * @param frameMegabytes the room of the frames of recordings
    */
-  public record Settings(
-      int queue, Duration retention, int facts, Duration flush, int frameMegabytes) {
-    /** Creates the limits of a log without frames. */
-    public Settings(int queue, Duration retention, int facts, Duration flush) {
-      this(queue, retention, facts, flush, 0);
-    }
+  public record Settings(int queue, Retention retention, int facts, Duration flush) {
 
     public Settings {
-      if (frameMegabytes < 0) {
-        throw new IllegalArgumentException(
-            "optimizer.recording.max-megabytes must be at least 0, was " + frameMegabytes);
-      }
       if (queue < 1) {
         throw new IllegalArgumentException(
             "optimizer.decisions.queue must be at least 1, was " + queue);
-      }
-      if (retention.isNegative() || retention.isZero()) {
-        throw new IllegalArgumentException(
-            "optimizer.decisions.retention-days must be at least 1, was " + retention.toDays());
       }
     }
   }
@@ -219,7 +203,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
 
   private void run() {
     factsDueNanos = now();
-    deleteDueNanos = factsDueNanos;
+
     try {
       writeUntilStopped();
     } catch (InterruptedException e) {
@@ -237,23 +221,29 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   }
 
   private void writeUntilStopped() throws InterruptedException {
+    Cleaner cleaner = new Cleaner(store, settings, status, now());
     boolean waits = false;
     while (now() - deadlineNanos < 0 || !isStopping()) {
-      if (waits && rows.size() < BATCH) {
+      if (waits && rows.size() < cleaner.batchRows()) {
         woken.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
         woken.drainPermits();
       }
       boolean last = isStopping();
       try {
-        restore();
-        write(rows.stream().limit(BATCH).toList());
-        frames.writeTo(store);
+        boolean deletes = makeRoom(cleaner, last);
+        waits = !deletes;
+        if (deletes && !status.isUp()) {
+          continue;
+        }
+        cleaner.written(write(rows.stream().limit(cleaner.batchRows()).toList()));
+        cleaner.written(frames.writeTo(store));
         if (last && rows.isEmpty()) {
           return;
         }
-        deleteOldRows();
-        waits = true;
       } catch (LogUnavailableException e) {
+        if (database.isFull(e)) {
+          cleaner.measureAgain();
+        }
         pause(status.failed(e));
         waits = false;
       }
@@ -271,6 +261,19 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     }
   }
 
+  /** Does all that comes before a write, and tells whether more rows are to be deleted. */
+  private boolean makeRoom(Cleaner cleaner, boolean last) {
+    try {
+      restore();
+      return !last && cleaner.step(clock.millis(), now());
+    } catch (LogUnavailableException e) {
+      if (database.isSqlite() && database.isFull(e)) {
+        FullVolume.rebuildIfFilled(database);
+      }
+      throw e;
+    }
+  }
+
   private void restore() {
     if (!isRestored()) {
       facts.later(store.facts(settings.facts())).forEach(restore);
@@ -279,12 +282,13 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     }
   }
 
-  private void write(List<Row> batch) {
+  /** Returns the number of rows and facts. */
+  private int write(List<Row> batch) {
     long now = now();
     boolean allFacts = isStopping() || now - factsDueNanos >= 0;
     List<WaitingFacts.Waiting> due = facts.due(allFacts);
     if (batch.isEmpty() && due.isEmpty()) {
-      return;
+      return 0;
     }
     int refused = store.write(batch, due.stream().map(WaitingFacts.Waiting::known).toList());
     facts.done(due);
@@ -294,16 +298,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     status.drop(WriterStatus.Drop.REFUSED, refused);
     status.succeeded(depth());
     status.written(batch.size() - refused);
-  }
-
-  private void deleteOldRows() {
-    long now = now();
-    if (now - deleteDueNanos >= 0) {
-      long before = clock.millis() - settings.retention().toMillis();
-      boolean more = store.trimFrames(before, 1_000_000L * settings.frameMegabytes());
-      more |= store.deleteBefore(before);
-      deleteDueNanos = more ? now : now + DELETE_NANOS;
-    }
+    return batch.size() + due.size();
   }
 
   /** Writes the waiting rows as far as time allows; the others are dropped and counted. */

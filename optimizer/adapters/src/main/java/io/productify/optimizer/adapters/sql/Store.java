@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.UUID;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -43,7 +44,7 @@ final class Store implements AutoCloseable {
 
   /** The statements of one transaction. */
   @FunctionalInterface
-  private interface Work<T> {
+  interface Work<T> {
     T in(Connection connection) throws SQLException;
   }
 
@@ -52,7 +53,7 @@ final class Store implements AutoCloseable {
    *
    * @throws LogUnavailableException after any error; the connection is closed then
    */
-  private <T> T transaction(Work<T> work) {
+  <T> T transaction(Work<T> work) {
     try {
       Connection connection = connection();
       begin(connection);
@@ -165,17 +166,21 @@ final class Store implements AutoCloseable {
     return transaction(connection -> LastKnownTable.ofOthers(connection, target, writtenBy));
   }
 
-  /** Deletes a batch of decisions from before a time, and returns whether there may be more. */
-  boolean deleteBefore(long millis) {
-    return transaction(connection -> DecisionTable.deleteBefore(connection, millis));
+  /** Deletes the oldest decisions from before a time, and returns their number. */
+  int deleteBefore(long millis, int rows) {
+    return transaction(connection -> DecisionTable.deleteBefore(connection, millis, rows));
+  }
+
+  StoreSize size(OptionalInt megabytes) {
+    return transaction(connection -> StoreSize.of(connection, database, megabytes));
   }
 
   void writeFrames(List<FrameStore.Row> rows) {
     transaction(connection -> FrameTable.write(connection, rows));
   }
 
-  /** Deletes a batch of old frames, and returns whether there may be more. */
-  boolean trimFrames(long beforeMillis, long maxBytes) {
+  /** Deletes a batch of old frames, and returns their number. */
+  int trimFrames(long beforeMillis, long maxBytes) {
     return transaction(connection -> FrameTable.trim(connection, beforeMillis, maxBytes));
   }
 

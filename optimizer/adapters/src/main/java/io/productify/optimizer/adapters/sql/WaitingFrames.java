@@ -21,11 +21,12 @@ final class WaitingFrames {
   }
 
   /** Frames that the store refuses are dropped, so that they cannot hold up decisions. */
-  void writeTo(Store store) {
+  int writeTo(Store store) {
     List<FrameStore.Row> batch = List.copyOf(rows);
     batch.forEach(row -> room.release(rows.remove().body().length));
     if (!batch.isEmpty()) {
       store.writeFrames(batch);
     }
+    return batch.size();
   }
 }

@@ -5,13 +5,15 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jboss.logging.Logger;
 
 /**
- * Counts the rows of the decision log that were written and dropped, and knows whether the store is
- * up. It logs the first row dropped for each reason, the begin of an outage, and its end.
- * Thread-safe.
+ * Counts the rows of the decision log that were written, dropped and evicted, and knows the size of
+ * the store and whether it is up. It logs the first row dropped for each reason, the begin of an
+ * outage, and its end. Thread-safe.
  */
 public final class WriterStatus {
 
@@ -23,6 +25,8 @@ public final class WriterStatus {
   private final int queue;
   private final AtomicLong written = new AtomicLong();
   private final Map<Drop, AtomicLong> dropped = new EnumMap<>(Drop.class);
+  private final Map<Eviction, Long> evicted = new ConcurrentHashMap<>();
+  private volatile Optional<StoreSize> size = Optional.empty();
   private volatile boolean up;
 
   /** Used by the writing thread only. */
@@ -44,6 +48,21 @@ public final class WriterStatus {
     Drop(String description) {
       this.description = description;
     }
+
+    /** Returns the name in lower case. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** The kind of rows that are deleted before their time, to keep the size limit. */
+  public enum Eviction {
+    /** Decisions that repeat the one before them. */
+    UNCHANGED,
+    /** The inputs for recordings. */
+    FRAMES,
+    /** The oldest decisions, whatever they changed. */
+    OLDEST;
 
     /** Returns the name in lower case. */
     public String label() {
@@ -73,6 +92,29 @@ public final class WriterStatus {
 
   private AtomicLong counter(Drop reason) {
     return Objects.requireNonNull(dropped.get(reason), "each reason has a counter");
+  }
+
+  /** Returns the number of rows of a kind that were deleted for room. */
+  public long evicted(Eviction kind) {
+    return evicted.getOrDefault(kind, 0L);
+  }
+
+  void evicted(Eviction kind, int rows) {
+    if (rows > 0
+        && evicted.merge(kind, (long) rows, Long::sum) == rows
+        && kind == Eviction.OLDEST) {
+      LOG.warn(
+          "decision log: the store is too small for optimizer.decisions.retention-days, so its oldest changes are deleted; enlarge its volume or optimizer.decisions.max-megabytes");
+    }
+  }
+
+  /** Returns the size of the store as it was last measured. */
+  public Optional<StoreSize> size() {
+    return size;
+  }
+
+  void measured(StoreSize newest) {
+    size = Optional.of(newest);
   }
 
   /** Tells whether the store accepted the last write. */

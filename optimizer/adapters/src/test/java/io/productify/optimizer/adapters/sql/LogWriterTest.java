@@ -12,9 +12,6 @@ import io.productify.optimizer.view.decisions.LogUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -155,33 +152,28 @@ class LogWriterTest {
 
   /** SQLite's limit for the size of a file causes the same error as a full disk: SQLITE_FULL. */
   @Test
-  void whenTheDiskIsFullRowsWaitUntilThereIsRoomAgain() throws Exception {
+  void aFullFileFreesRoomAndKeepsItsChangesAndItsState() {
     Database small = new Database(place().url() + "?max_page_count=300", Optional.empty());
-    LogWriter.Settings shortEnd =
-        new LogWriter.Settings(4000, Writers.FOR_EVER, 100, Duration.ofMillis(300));
-    try (LogWriter writer = Writers.writer(small, shortEnd)) {
+    StateRecord learned =
+        new StateRecord.Document(ScalingTarget.of("web", "shop", "server"), 0, 1, "learned");
+    int rows = Writers.fill(small, learned);
+
+    try (LogWriter writer = Writers.writer(small, 4000)) {
       start(writer);
-      for (int n = 0; n < 4000; n++) {
+      for (int n = rows; n < rows + 4000; n++) {
         writer.add(Writers.made(n));
       }
-      Await.until("the file is full", () -> wasUp(writer) && !writer.status().isUp());
-      long before = writer.status().written();
-      assertThat(before).isLessThan(4000);
-      makeRoom();
-      Await.until("it goes on", () -> writer.status().written() > before);
-      assertThat(writer.status().dropped(WriterStatus.Drop.REFUSED)).isZero();
+      Await.until("all are written", () -> writer.status().written() == 4000);
+
+      assertThat(writer.status().evicted(WriterStatus.Eviction.OLDEST)).isZero();
+      assertThat(lost(writer)).isZero();
     }
+    assertThat(new SqlDecisionLog(place()).decision(Decisions.id(0))).isPresent();
+    assertThat(restored(place())).singleElement().extracting("text").isEqualTo("learned");
   }
 
   private static boolean wasUp(LogWriter writer) {
     return writer.awaitRestored(Duration.ofMillis(1));
-  }
-
-  private void makeRoom() throws SQLException {
-    try (Connection connection = place().openForWriting();
-        Statement statement = connection.createStatement()) {
-      statement.execute("delete from decisions");
-    }
   }
 
   @Test
@@ -270,13 +262,18 @@ class LogWriterTest {
 
   @Test
   void oldRowsAreForgottenAsTimePasses() throws InterruptedException {
-    LogWriter.Settings aDay = new LogWriter.Settings(100, Duration.ofDays(1), 100, Await.LIMIT);
+    try (LogWriter earlier = Writers.writer(place(), 10)) {
+      start(earlier);
+      for (int n = 0; n < 4; n++) {
+        earlier.add(Decisions.planned(n, 5));
+      }
+    }
+    LogWriter.Settings aDay =
+        new LogWriter.Settings(100, Writers.keeping(Duration.ofDays(1)), 100, Await.LIMIT);
     InstantSource noonAndADay =
         InstantSource.fixed(Decisions.NOON.plus(Duration.ofDays(1)).plusSeconds(2));
     try (LogWriter writer = new LogWriter(place(), aDay, noonAndADay, System::nanoTime)) {
-      for (int n = 0; n < 4; n++) {
-        writer.add(Decisions.planned(n, 5));
-      }
+
       start(writer);
       assertThat(writer.awaitRestored(Await.LIMIT)).isTrue();
       Await.until("the first two are gone", () -> Writers.written(place()) == 2);

@@ -385,8 +385,9 @@ abstract class StoreContract {
     long newest = NOW + 1000L * (DecisionTable.DELETED + 1);
     try (Store store = new Store(database())) {
       store.write(rows, List.of());
-      assertThat(store.deleteBefore(newest)).isTrue();
-      assertThat(store.deleteBefore(newest)).isFalse();
+      assertThat(store.deleteBefore(newest, DecisionTable.DELETED))
+          .isEqualTo(DecisionTable.DELETED);
+      assertThat(store.deleteBefore(newest, DecisionTable.DELETED)).isOne();
     }
     assertThat(found(ALL)).containsExactly(Decisions.id(DecisionTable.DELETED + 1));
     assertThat(count("decision_shadows")).isZero();

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpServer;
 import io.productify.optimizer.adapters.sql.Database;
 import io.productify.optimizer.adapters.sql.LogWriter;
+import io.productify.optimizer.adapters.sql.Retention;
 import io.productify.optimizer.pipeline.ShadowPlan;
 import io.productify.optimizer.testing.Await;
 import io.productify.optimizer.tools.Outcome;
@@ -22,6 +23,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -37,7 +39,11 @@ class DecisionsTest {
   @BeforeAll
   static void writeLog() {
     LogWriter.Settings settings =
-        new LogWriter.Settings(100, Duration.ofDays(10_000), 100, Await.LIMIT);
+        new LogWriter.Settings(
+            100,
+            new Retention(Duration.ofDays(10_000), Duration.ofDays(10_000), OptionalInt.empty(), 0),
+            100,
+            Await.LIMIT);
     try (LogWriter writer =
         new LogWriter(
             new Database(store(), Optional.empty()),

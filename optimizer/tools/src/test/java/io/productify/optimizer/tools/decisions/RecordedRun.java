@@ -5,6 +5,7 @@ import io.productify.optimizer.adapters.recording.RecordingWriter;
 import io.productify.optimizer.adapters.sql.Database;
 import io.productify.optimizer.adapters.sql.FrameTable;
 import io.productify.optimizer.adapters.sql.LogWriter;
+import io.productify.optimizer.adapters.sql.Retention;
 import io.productify.optimizer.adapters.sql.SqlDecisionLog;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -87,7 +89,8 @@ public record RecordedRun(Database store, Timeline timeline) {
     LogWriter log =
         new LogWriter(
             store,
-            new LogWriter.Settings(100_000, LONG, 1, LONG, 200),
+            new LogWriter.Settings(
+                100_000, new Retention(LONG, LONG, OptionalInt.empty(), 200), 1, LONG),
             () -> Instant.ofEpochSecond(Scenario.ORIGIN),
             System::nanoTime);
     log.start(fact -> {});

@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -521,6 +522,19 @@ public interface OptimizerConfig {
     @WithDefault("7")
     int retentionDays();
 
+    /**
+     * Days without a request after which all that was learned of an application is deleted. The
+     * default outlasts the pause of a service that runs once a year.
+     */
+    @WithDefault("400")
+    int stateRetentionDays();
+
+    /**
+     * <a href="reference/decision-log.md#size-limit">Largest size</a> of the store. An SQLite file
+     * never takes more than 90 % of the room on its volume; PostgreSQL has no limit without this.
+     */
+    OptionalInt maxMegabytes();
+
     /** Largest number of rows that wait while the database is down. */
     @WithDefault("10000")
     int queue();
@@ -538,7 +552,7 @@ public interface OptimizerConfig {
 
     /**
      * Names of the applications whose inputs are kept, at most 100. Without it, the first 100 that
-     * ask.
+     * ask; an application with an incident takes the place of a calm one.
      */
     Optional<Set<String>> applications();
   }

@@ -1,0 +1,36 @@
+package io.productify.optimizer.adapters.sql;
+
+import java.time.Duration;
+import java.util.OptionalInt;
+
+/**
+ * How long the store keeps its rows, and how large it may get.
+ *
+ * @param decisions age at which decisions and the frames of recordings are deleted
+ * @param state time without a request after which the state of an application is deleted
+ * @param megabytes largest size of the store; empty for the room on its volume
+ * @param frameMegabytes largest size of the frames of recordings
+ */
+public record Retention(
+    Duration decisions, Duration state, OptionalInt megabytes, int frameMegabytes) {
+
+  public Retention {
+    if (decisions.isNegative() || decisions.isZero()) {
+      throw new IllegalArgumentException(
+          "optimizer.decisions.retention-days must be at least 1, was " + decisions.toDays());
+    }
+    if (state.isNegative() || state.isZero()) {
+      throw new IllegalArgumentException(
+          "optimizer.decisions.state-retention-days must be at least 1, was " + state.toDays());
+    }
+    if (megabytes.orElse(1) < 1) {
+      throw new IllegalArgumentException(
+          "optimizer.decisions.max-megabytes must be at least 1, was %d; leave it out to use the room on the volume"
+              .formatted(megabytes.getAsInt()));
+    }
+    if (frameMegabytes < 0) {
+      throw new IllegalArgumentException(
+          "optimizer.recording.max-megabytes must be at least 0, was " + frameMegabytes);
+    }
+  }
+}

@@ -1,0 +1,95 @@
+package io.productify.optimizer.adapters.sql;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.OptionalInt;
+
+/**
+ * The size of the store and its limit.
+ *
+ * @param bytes the data and indexes, without free pages, which new rows use again
+ * @param limitBytes {@link Long#MAX_VALUE} if there is no limit
+ */
+public record StoreSize(long bytes, long limitBytes) {
+
+  /** More than a decision takes with its indexes. It converts between rows and bytes. */
+  static final int ROW_BYTES = 4096;
+
+  static final long MEGABYTE = 1_000_000;
+
+  /** The rest of the room is for SQLite's write-ahead log, which even a deletion needs. */
+  private static final double SHARE_OF_THE_ROOM = 0.9;
+
+  /** The entries of a row in PostgreSQL's indexes, which are half empty after deletions. */
+  private static final int INDEX_BYTES = 600;
+
+  /** Each table that grows. */
+  private static final List<String> TABLES =
+      List.of("decisions", "decision_shadows", "recorded_frames", "last_known");
+
+  /** Measures a store. The room of an SQLite file is its own size and what its volume has free. */
+  static StoreSize of(Connection connection, Database database, OptionalInt megabytes)
+      throws SQLException {
+    long configured = megabytes.isPresent() ? MEGABYTE * megabytes.getAsInt() : Long.MAX_VALUE;
+    try (Statement statement = connection.createStatement()) {
+      if (!database.isSqlite()) {
+        return new StoreSize(postgresqlBytes(statement, configured), configured);
+      }
+      long page = number(statement, "pragma page_size");
+      long file = page * number(statement, "pragma page_count");
+      long room =
+          Math.min(
+              file + freeBytes(database.file()), page * number(statement, "pragma max_page_count"));
+      return new StoreSize(
+          file - page * number(statement, "pragma freelist_count"),
+          Math.min(configured, (long) (SHARE_OF_THE_ROOM * room)));
+    }
+  }
+
+  static long freeBytes(Path file) throws SQLException {
+    try {
+      return Files.getFileStore(file).getUsableSpace();
+    } catch (IOException e) {
+      throw new SQLException("the room on its volume cannot be read: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * PostgreSQL's files do not shrink after a deletion. So once they exceed the limit, the size is
+   * estimated from the number of rows and the mean size of the newest.
+   */
+  private static long postgresqlBytes(Statement statement, long limit) throws SQLException {
+    long files = 0;
+    for (String table : TABLES) {
+      files += number(statement, "select pg_total_relation_size('%s')".formatted(table));
+    }
+    if (files <= limit) {
+      return files;
+    }
+    long rows = 0;
+    for (String table : TABLES) {
+      rows +=
+          number(
+              statement,
+              """
+              select (select count(*) from %1$s) * (%2$d + coalesce(avg(pg_column_size(newest.*)), 0))::bigint
+              from (select * from %1$s order by at_millis desc limit 200) as newest
+              """
+                  .formatted(table, INDEX_BYTES));
+    }
+    return Math.min(files, rows);
+  }
+
+  private static long number(Statement statement, String query) throws SQLException {
+    try (ResultSet row = statement.executeQuery(query)) {
+      row.next();
+      return row.getLong(1);
+    }
+  }
+}

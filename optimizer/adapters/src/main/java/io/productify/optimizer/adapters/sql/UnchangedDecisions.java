@@ -1,0 +1,109 @@
+package io.productify.optimizer.adapters.sql;
+
+import io.productify.optimizer.load.BoundedMap;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Thins out the log from its oldest row on. It deletes each decision that only repeats the one
+ * before it, but keeps one an hour for each application. A pass over rows that are thinned already
+ * deletes nothing, so a restart or another instance may begin anew. Not thread-safe.
+ */
+final class UnchangedDecisions {
+
+  private static final long KEPT_EVERY_MILLIS = Duration.ofHours(1).toMillis();
+
+  private static final String NEXT =
+      """
+      select id, at_millis, task_group, app, task, engine, mode, current_replicas, planned, fallback, error, outcome_error,
+        case when engine = 'none' then reason end as event
+      from decisions where at_millis >= ? and at_millis < ? and (at_millis, id) > (?, ?) order by at_millis, id limit ?
+      """;
+
+  /**
+   * The newest decision of an application that the pass has read.
+   *
+   * @param result all that a repetition has in common with it
+   * @param current the count that it began with
+   * @param keptMillis the time of the newest decision that was kept
+   */
+  private record Previous(List<@Nullable Object> result, int current, long keptMillis) {}
+
+  /** What a step of the pass has done. */
+  record Step(int read, int deleted) {}
+
+  private final Map<List<String>, Previous> previous;
+  private long afterMillis;
+  private String afterId = "";
+
+  /** Of more applications than this at one time, some keep all their decisions. */
+  UnchangedDecisions(int applications) {
+    this.previous = BoundedMap.leastRecentlyUsed(applications);
+  }
+
+  /** Forgets how far the pass has come. */
+  void beginAnew() {
+    previous.clear();
+    afterMillis = 0;
+    afterId = "";
+  }
+
+  /** Reads the next rows from before a time, and deletes the unchanged ones. */
+  Step thin(Connection connection, long beforeMillis, int rows) throws SQLException {
+    if (afterMillis > beforeMillis) {
+      // The clock was set back.
+      beginAnew();
+    }
+    List<String> unchanged = new ArrayList<>();
+    int read = 0;
+    try (PreparedStatement next =
+            SqlDecisionLog.prepared(
+                connection, NEXT, List.of(afterMillis, beforeMillis, afterMillis, afterId, rows));
+        ResultSet row = next.executeQuery()) {
+      for (; row.next(); read++) {
+        afterMillis = row.getLong("at_millis");
+        afterId = row.getString("id");
+        if (isUnchanged(row)) {
+          unchanged.add(afterId);
+        }
+      }
+    }
+    DecisionTable.delete(connection, unchanged);
+    return new Step(read, unchanged.size());
+  }
+
+  /** A count that arrives at the planned one is no change; one that someone else has set is. */
+  private boolean isUnchanged(ResultSet row) throws SQLException {
+    List<String> target =
+        List.of(row.getString("task_group"), row.getString("app"), row.getString("task"));
+    String planned = Cells.optionalText(row, "planned").orElse("").split(",", 2)[0];
+    int current = row.getInt("current_replicas");
+    List<@Nullable Object> result =
+        Arrays.asList(
+            planned,
+            row.getString("engine"),
+            row.getString("mode"),
+            row.getBoolean("fallback"),
+            row.getString("error"),
+            row.getString("event"));
+    Previous before = previous.get(target);
+    if (before != null
+        && before.result().equals(result)
+        && (current == before.current() || planned.equals(Integer.toString(current)))
+        && row.getString("outcome_error") == null
+        && afterMillis - before.keptMillis() < KEPT_EVERY_MILLIS) {
+      previous.put(target, new Previous(result, current, before.keptMillis()));
+      return true;
+    }
+    previous.put(target, new Previous(result, current, afterMillis));
+    return false;
+  }
+}
