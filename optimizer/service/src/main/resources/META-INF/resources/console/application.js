@@ -49,6 +49,7 @@ export function show(newest) {
   render('compared', html`<h2>Is it worth it?</h2>${page.queue ? queue.compared : compared(page)}`);
   render('accuracy', html`<h2>How good are the forecasts?</h2>${accuracy()}`);
   element('picture').hidden = !summary.past;
+  element('not-recorded').hidden = page.recorded;
   if (another) {
     render('recorded', '');
   }

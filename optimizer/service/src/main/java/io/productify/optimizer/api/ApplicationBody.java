@@ -76,6 +76,8 @@ public record ApplicationBody(
     List<@Nullable Double> unservedByDay,
     @Nullable ComparedBody compared,
     QualityBody accuracy,
+    @Schema(description = "Whether the inputs of its plans are kept for a recording.")
+        boolean recorded,
     @Nullable Map<String, Object> request) {
 
   private static final Duration DAY = Duration.ofDays(1);
@@ -143,13 +145,14 @@ public record ApplicationBody(
   }
 
   static ApplicationBody of(ServingState state, Instant now) {
-    return of(state, now, Optional.empty());
+    return of(state, now, Optional.empty(), true);
   }
 
   /**
    * @param simulated the comparison of a simulated service, which needs no estimate
    */
-  static ApplicationBody of(ServingState state, Instant now, Optional<Comparison.Ways> simulated) {
+  static ApplicationBody of(
+      ServingState state, Instant now, Optional<Comparison.Ways> simulated, boolean recorded) {
     Optional<ApplicationView> view = state.view();
 
     boolean observing = state.observes();
@@ -187,6 +190,7 @@ public record ApplicationBody(
             .or(() -> view.map(told -> ComparedBody.of(told, now, state.slo())))
             .orElse(null),
         QualityBody.of(state.quality()),
+        recorded,
         view.map(told -> request(state.answer().orElseThrow(), told)).orElse(null));
   }
 

@@ -2,6 +2,7 @@ package io.productify.optimizer.api;
 
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Orchestrator;
+import io.productify.optimizer.pipeline.Recorder;
 import io.productify.optimizer.view.Excerpt;
 import io.productify.optimizer.view.serving.Condition;
 import io.productify.optimizer.view.serving.LastWeek;
@@ -51,8 +52,10 @@ public final class ApplicationsResource {
   private final ServingStates book;
   private final Clock clock;
   private final Evidence evidence;
+  private final Recorder recorder;
 
-  ApplicationsResource(ServingStates book, Clock clock, Evidence evidence) {
+  ApplicationsResource(ServingStates book, Clock clock, Evidence evidence, Recorder recorder) {
+    this.recorder = recorder;
     this.evidence = evidence;
     this.book = book;
     this.clock = clock;
@@ -188,7 +191,10 @@ public final class ApplicationsResource {
           @PathParam("app")
           String app) {
     return book.find(group.equals("-") ? "" : group, app)
-        .map(state -> ApplicationBody.of(state, clock.instant(), evidence.simulated()))
+        .map(
+            state ->
+                ApplicationBody.of(
+                    state, clock.instant(), evidence.simulated(), recorder.records(state.target())))
         .orElseThrow(NotFoundException::new);
   }
 

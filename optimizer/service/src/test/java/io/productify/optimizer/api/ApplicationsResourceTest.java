@@ -10,6 +10,7 @@ import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.PluginSamples;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.MadeDecisions;
+import io.productify.optimizer.pipeline.Recorder;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanRequest;
@@ -66,7 +67,8 @@ class ApplicationsResourceTest {
   }
 
   private ApplicationsResource resource() {
-    return new ApplicationsResource(book, Clock.fixed(now, ZoneOffset.UTC), Optional::empty);
+    return new ApplicationsResource(
+        book, Clock.fixed(now, ZoneOffset.UTC), Optional::empty, Recorder.NONE);
   }
 
   private JsonNode shop() {

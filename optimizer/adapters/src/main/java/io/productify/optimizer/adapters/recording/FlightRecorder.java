@@ -13,6 +13,7 @@ import io.productify.optimizer.state.ApplicationState;
 import io.productify.optimizer.view.Excerpt;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -47,7 +48,8 @@ public final class FlightRecorder implements Recorder {
   /**
    * Creates a recorder.
    *
-   * @param names of the applications to record; none for the first ones that ask
+   * @param names of the applications to record; none for the first ones that ask, and those with an
+   *     incident
    * @param store takes a row without waiting, and tells whether it had room
    */
   public FlightRecorder(Set<String> names, Predicate<FrameStore.Row> store) {
@@ -62,6 +64,23 @@ public final class FlightRecorder implements Recorder {
 
   @Override
   public CompletionStage<Decision> plan(PlanningPipeline stages, PlanningContext context) {
+    return recorded(stages, context)
+        .thenApply(
+            decision -> {
+              if (decision.incident().isPresent() && isWanted(context)) {
+                makeRoomFor(context);
+              }
+              return decision;
+            });
+  }
+
+  @Override
+  public synchronized boolean records(ScalingTarget target) {
+    // Unlike get, this leaves the order of the tracks alone.
+    return tracks.containsKey(target);
+  }
+
+  private CompletionStage<Decision> recorded(PlanningPipeline stages, PlanningContext context) {
     Optional<Track> found = track(context);
     if (found.isEmpty()) {
       return Recorder.NONE.plan(stages, context);
@@ -110,11 +129,30 @@ public final class FlightRecorder implements Recorder {
             all.blockedBy()));
   }
 
+  private boolean isWanted(PlanningContext context) {
+    ScalingTarget target = context.target();
+    return !context.request().options().dryRun()
+        && (names.isEmpty() || names.contains(target.name()) || names.contains(target.app()));
+  }
+
+  /**
+   * An application with an incident takes the place of the one whose last incident is longest ago,
+   * unless that was within the last hour.
+   */
+  private synchronized void makeRoomFor(PlanningContext context) {
+    if (!tracks.containsKey(context.target()) && tracks.size() >= MAX_APPLICATIONS) {
+      tracks.values().stream()
+          .min(Comparator.comparing(track -> track.incident))
+          .filter(calmest -> isOver(calmest.incident, context))
+          .ifPresent(tracks.values()::remove);
+    }
+    track(context).ifPresent(track -> track.incident = context.now());
+  }
+
   /** An application that no longer asks gives up its place. */
   private synchronized Optional<Track> track(PlanningContext context) {
     ScalingTarget target = context.target();
-    if (context.request().options().dryRun()
-        || !(names.isEmpty() || names.contains(target.name()) || names.contains(target.app()))) {
+    if (!isWanted(context)) {
       return Optional.empty();
     }
     tracks.values().stream()
@@ -142,6 +180,7 @@ public final class FlightRecorder implements Recorder {
     private final Map<String, Object> line = new LinkedHashMap<>();
     private Optional<Written> last = Optional.empty();
     private Instant asked = Instant.EPOCH;
+    private Instant incident = Instant.EPOCH;
     private Instant failed = Instant.EPOCH;
     private boolean synced;
 

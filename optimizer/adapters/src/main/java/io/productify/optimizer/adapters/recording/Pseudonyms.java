@@ -13,6 +13,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -88,21 +89,20 @@ final class Pseudonyms {
     return next;
   }
 
-  private String of(String field, String text, Frame frame) {
+  String of(String field, String text, Frame frame) {
     String counter = frame.settings().rules().requestRateMetric();
     // The samples of a check count only if its query names the counter of requests.
     if (field.equals("PluginSamples.checkQuery") && text.contains(counter)) {
       return of(counter);
     }
-    // This setting is the user's text, and its replacement must be valid too.
-    if (field.endsWith("." + Parameter.REPLICA_MATCHERS.name())) {
+    // These settings are the user's text, and their replacements must be valid too.
+    String setting = field.substring(field.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+    if (setting.equals(Parameter.REPLICA_MATCHERS.key())
+        || setting.equals(PolicyField.NODE_META.key())) {
       return "job=" + of(text);
     }
-    boolean figure =
-        PolicyField.of(field.substring(field.lastIndexOf('.') + 1))
-            .flatMap(known -> known.parse(text))
-            .filter(value -> value instanceof Number || value instanceof Boolean)
-            .isPresent();
-    return figure || OWN_FIELDS.matcher(field).matches() ? text : of(text);
+    boolean namesNothing =
+        PolicyField.of(setting).filter(known -> known.isAnonymous(text)).isPresent();
+    return namesNothing || OWN_FIELDS.matcher(field).matches() ? text : of(text);
   }
 }

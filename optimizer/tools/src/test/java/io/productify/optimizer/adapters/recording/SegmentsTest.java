@@ -9,6 +9,7 @@ import io.productify.optimizer.load.MetricsSource.ResourceQuery;
 import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.pipeline.DecisionSummary;
+import io.productify.optimizer.plan.engine.policy.PolicyField;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.state.ApplicationRegistry;
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The versions of segments in a store and in a file, and what version 2 has gained. */
 class SegmentsTest {
@@ -50,6 +53,24 @@ class SegmentsTest {
     stored = new ArrayList<>();
     new FrameTable(run.store())
         .read(last.target(), last.stamp().now(), segment -> !stored.addAll(segment));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "memory_basis, node, node",
+    "enabled, false, false",
+    "scale_up_cpu_avg, 60%, 60%",
+    "pool, secret, name1x",
+    "node_meta, rack=secret, job=name1x"
+  })
+  void anAnonymousSettingIsStillLegal(String key, String value, String anonymous) {
+    Frame frame =
+        TreeReader.read(
+            Lines.read(Lines.uncompressed(stored.get(0))).get(Lines.FRAME), Frame.class);
+
+    assertThat(new Pseudonyms(List.of()).of("Options.policy." + key, value, frame))
+        .isEqualTo(anonymous);
+    assertThat(PolicyField.of(key).orElseThrow().parse(anonymous)).isPresent();
   }
 
   private static String text(byte[] compressed) {

@@ -134,6 +134,13 @@ public enum PolicyField {
     return type.legal();
   }
 
+  /** Tells whether a text is a legal value in which a user can have named nothing. */
+  public boolean isAnonymous(String text) {
+    return parse(text)
+        .filter(value -> value instanceof Number || value instanceof Boolean || type.isChoice())
+        .isPresent();
+  }
+
   private static SettingType percent() {
     return SettingType.PERCENT;
   }

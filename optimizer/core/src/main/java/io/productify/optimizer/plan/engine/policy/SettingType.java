@@ -1,7 +1,9 @@
 package io.productify.optimizer.plan.engine.policy;
 
 import java.math.BigDecimal;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -172,6 +174,30 @@ public final class SettingType {
                 : typed.apply(value),
         text ->
             Durations.parse(text).map(Object.class::cast).orElseGet(() -> fromText.apply(text)));
+  }
+
+  /** Returns this type, which also takes a time with its offset, and has it in UTC then. */
+  public SettingType orEndTime() {
+    return new SettingType(
+        legal + ", or an end such as 2026-01-05T08:00:00Z",
+        schema,
+        value -> value instanceof String text ? utc(text) : typed.apply(value),
+        fromText);
+  }
+
+  private static Optional<Object> utc(String text) {
+    try {
+      return Optional.of(text.strip())
+          .filter(time -> time.matches("\\d{4}-.*"))
+          .map(time -> OffsetDateTime.parse(time).toInstant().toString());
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Tells whether the legal values are a list of words. */
+  boolean isChoice() {
+    return schema.containsKey("enum");
   }
 
   /** Returns this type of a count, or else of a text such as {@code 50%}. */
