@@ -57,7 +57,14 @@ public record PodAutoscaler(
 
   /** Flagger copies these when it makes a primary, and its copies do not follow the user's. */
   private static final List<String> COPIED =
-      List.of(Wishes.MODE, Wishes.SERVICE_LEVEL, Wishes.LOAD, Wishes.MAX_WAIT, Minimum.DECLARED);
+      List.of(
+          Wishes.MODE,
+          Wishes.SERVICE_LEVEL,
+          Wishes.LOAD,
+          Wishes.MAX_WAIT,
+          Wishes.PAUSE_SCALE_DOWN,
+          Wishes.PAUSE_SCALE_UP,
+          Minimum.DECLARED);
 
   static PodAutoscaler ofHpa(Json given) {
     Json object = withoutCopies(given);

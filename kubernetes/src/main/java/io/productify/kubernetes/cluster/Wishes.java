@@ -2,18 +2,31 @@ package io.productify.kubernetes.cluster;
 
 import io.productify.client.Json;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The label and the annotations by which an object asks for a resource. Each is empty if it is not
  * set, and none is checked.
+ *
+ * @param pauses the values of the two annotations that pause a direction, by their keys
  */
-public record Wishes(String mode, String serviceLevel, String load, String maxWait) {
+public record Wishes(
+    String mode, String serviceLevel, String load, String maxWait, Map<String, String> pauses) {
 
   public static final String MODE = "productify.io/mode";
   public static final String SERVICE_LEVEL = "productify.io/service-level";
   public static final String LOAD = "productify.io/load";
   public static final String MAX_WAIT = "productify.io/max-wait";
+  public static final String PAUSE_SCALE_DOWN = "productify.io/pause-scale-down";
+  public static final String PAUSE_SCALE_UP = "productify.io/pause-scale-up";
   public static final Wishes NONE = new Wishes("", "", "", "");
+
+  /** Creates wishes without a pause. */
+  public Wishes(String mode, String serviceLevel, String load, String maxWait) {
+    this(mode, serviceLevel, load, maxWait, Map.of());
+  }
 
   static Wishes of(Json object) {
     Map<String, String> annotations = object.texts("metadata/annotations");
@@ -21,19 +34,25 @@ public record Wishes(String mode, String serviceLevel, String load, String maxWa
         object.texts("metadata/labels").getOrDefault(MODE, ""),
         annotations.getOrDefault(SERVICE_LEVEL, "").strip(),
         annotations.getOrDefault(LOAD, "").strip(),
-        annotations.getOrDefault(MAX_WAIT, "").strip());
+        annotations.getOrDefault(MAX_WAIT, "").strip(),
+        Stream.of(PAUSE_SCALE_DOWN, PAUSE_SCALE_UP)
+            .filter(annotations::containsKey)
+            .collect(Collectors.toUnmodifiableMap(key -> key, annotations::get)));
   }
 
   /** Returns these wishes, with those of a wider scope where they are silent. */
   public Wishes or(Wishes wider) {
+    Map<String, String> nearest = new TreeMap<>(wider.pauses);
+    nearest.putAll(pauses);
     return new Wishes(
         mode.isEmpty() ? wider.mode : mode,
         serviceLevel.isEmpty() ? wider.serviceLevel : serviceLevel,
         load.isEmpty() ? wider.load : load,
-        maxWait.isEmpty() ? wider.maxWait : maxWait);
+        maxWait.isEmpty() ? wider.maxWait : maxWait,
+        nearest);
   }
 
   public Wishes withoutMaxWait() {
-    return new Wishes(mode, serviceLevel, load, "");
+    return new Wishes(mode, serviceLevel, load, "", pauses);
   }
 }

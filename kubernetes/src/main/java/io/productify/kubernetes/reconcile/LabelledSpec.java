@@ -83,7 +83,7 @@ record LabelledSpec(PodAutoscaler scaler, Wishes wishes) {
                     "name", target.name()),
             "minReplicas", Math.min(max, scaler.minimum().own()),
             "maxReplicas", max,
-            "load", withCpuTarget(load).with("serviceLevel", serviceLevel).tree()));
+            "load", withPauses(withCpuTarget(load)).with("serviceLevel", serviceLevel).tree()));
   }
 
   boolean searchesItsLoad() {
@@ -131,6 +131,17 @@ record LabelledSpec(PodAutoscaler scaler, Wishes wishes) {
       throw unreadable(Wishes.SERVICE_LEVEL, text, "a percentage from 1 to 99.999, such as 99.9");
     }
     return level;
+  }
+
+  /** The optimizer checks the values, and no count changes while it refuses one. */
+  private Json withPauses(Json load) {
+    Json paused = load;
+    for (Map.Entry<String, String> pause : wishes.pauses().entrySet()) {
+      String key =
+          pause.getKey().equals(Wishes.PAUSE_SCALE_UP) ? "pause_scale_up" : "pause_scale_down";
+      paused = paused.with("parameters/" + key, pause.getValue());
+    }
+    return paused;
   }
 
   private Json withCpuTarget(Json load) {

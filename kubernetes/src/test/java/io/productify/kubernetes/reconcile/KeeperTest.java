@@ -159,6 +159,23 @@ class KeeperTest {
   }
 
   @Test
+  void aPauseOfTheNamespaceHoldsUnlessTheWorkloadHasItsOwn() {
+    cluster.ofNamespace =
+        new Wishes(
+            "assist",
+            "",
+            "cpu",
+            "",
+            Map.of(Wishes.PAUSE_SCALE_DOWN, "2026-01-05T08:00:00Z", Wishes.PAUSE_SCALE_UP, "true"));
+    cluster.ofWorkload = new Wishes("", "", "", "", Map.of(Wishes.PAUSE_SCALE_UP, "false"));
+
+    assertThat(specs().get(0).at("load/parameters"))
+        .isEqualTo(
+            Json.parse(
+                "{target_cpu_utilization:50,pause_scale_down:'2026-01-05T08:00:00Z',pause_scale_up:'false'}"));
+  }
+
+  @Test
   void aResourceWaitsForItsLoadKeepsItInAnOutageAndFollowsANewOne() {
     String outage = "{error:metrics_unavailable,message:'Prometheus is away'}";
     answer = outage;

@@ -23,6 +23,8 @@ final class OverrideKeys {
           "startup_delay",
           "spare_replicas",
           "schedule",
+          "pause_scale_down",
+          "pause_scale_up",
           "plan_lookahead_seconds",
           "budget_scope",
           "time_discount",

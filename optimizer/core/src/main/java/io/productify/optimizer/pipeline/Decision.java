@@ -94,6 +94,13 @@ public record Decision(
                 () ->
                     Reason.withoutLoad(context.request().counts().current(), plan)
                         + order.refusal().map("; "::concat).orElse(""));
+    String pause =
+        asked
+            .pause()
+            .text(context.now())
+            .filter(text -> !reason.contains(text))
+            .map("; "::concat)
+            .orElse("");
     return new Decision(
         limits.request(),
         context.stamp(),
@@ -105,7 +112,7 @@ public record Decision(
         load,
         Optional.of(problem),
         plan,
-        reason,
+        reason + pause,
         context.timer().millis());
   }
 

@@ -2,14 +2,17 @@ package io.productify.optimizer.pipeline;
 
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.plan.engine.PlanProblem;
+import io.productify.optimizer.plan.request.Pause;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.Stage;
 import io.productify.optimizer.plan.safety.AssistGuard;
 import io.productify.optimizer.plan.safety.ContentionGuard;
 import io.productify.optimizer.plan.safety.Floor;
+import io.productify.optimizer.plan.safety.PauseGuard;
 import io.productify.optimizer.plan.safety.SafePlan;
 import io.productify.optimizer.plan.safety.SafePlan.ServedSteps;
 import io.productify.optimizer.plan.safety.SafetyShell;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,7 +20,12 @@ import java.util.stream.Stream;
 public record PlanGuard(SafetyShell shell) {
 
   /** A safe plan, its problem, and the steps of it that are answered. */
-  record Guarded(PlanProblem problem, ServedSteps served, SafePlan plan) {}
+  record Guarded(PlanProblem problem, ServedSteps served, SafePlan plan) {
+
+    Guarded during(Pause pause, int standing, Instant now) {
+      return new Guarded(problem, served, new PauseGuard(pause, standing, now).apply(plan));
+    }
+  }
 
   /**
    * @param quality of the inputs beside the load

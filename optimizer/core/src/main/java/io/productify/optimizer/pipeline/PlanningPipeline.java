@@ -6,6 +6,7 @@ import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.learning.Lesson;
 import io.productify.optimizer.plan.limits.EffectiveLimits;
 import io.productify.optimizer.plan.limits.LimitsResolver;
+import io.productify.optimizer.plan.request.Pause;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningSettings;
 import io.productify.optimizer.plan.request.Stage;
@@ -53,12 +54,16 @@ public record PlanningPipeline(
 
   private Decision decide(PlanningContext context, ApplicationState state, CollectedMetrics read) {
     EffectiveLimits limits = resolver.resolveLimits(context, state.lastCount());
-    Optional<Lesson> lesson = read.learn(context, limits.fleet());
+    Pause pause = context.parameters().pause();
+    Optional<Lesson> lesson = read.learn(context, limits.during(pause, context.now()));
     Optional<ExpectedLoad> load = forecaster.forecast(context, read, lesson);
     PlanProblem problem = sizer.size(context, read, limits.fleet(), load);
     Solved solved = PlanSolver.solve(context, problem, load.isPresent());
     Guarded safe = guard.guard(context, solved, load, read.quality());
-    Guarded plan = floors.addFloors(context, limits, load, safe);
+    Guarded plan =
+        floors
+            .addFloors(context, limits, load, safe)
+            .during(pause, limits.standing(), context.now());
     return committer.commit(context, read, lesson, Decision.of(context, limits, load, plan));
   }
 }

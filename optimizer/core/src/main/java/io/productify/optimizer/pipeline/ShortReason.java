@@ -58,8 +58,19 @@ public final class ShortReason {
   public static String of(Decision decision) {
     ShortReason reason = new ShortReason(decision);
     Named named =
-        reason.refusal().or(reason::contention).or(reason::incident).orElseGet(reason::cause);
-    String action = named.cause.action();
+        reason
+            .refusal()
+            .or(reason::contention)
+            .or(reason::incident)
+            .or(reason::paused)
+            .orElseGet(reason::cause);
+    String action =
+        decision
+            .parameters()
+            .pause()
+            .text(decision.stamp().now())
+            .map(text -> ". S" + text.substring(1))
+            .orElse(named.cause.action());
     return fitted(
             reason.change() + ": " + named.text.replaceAll("\\breplica(?=s?\\b)", reason.replica),
             MAX_LENGTH - action.length())
@@ -129,6 +140,18 @@ public final class ShortReason {
         .findAny();
   }
 
+  private Optional<Named> paused() {
+    return decision
+        .loadProblem()
+        .filter(
+            any ->
+                decision.plan().corrections().stream()
+                    .anyMatch(one -> one.kind() == Correction.Kind.PAUSE))
+        .map(problem -> decision.served().need(problem))
+        .filter(need -> need != count)
+        .map(need -> named(Cause.PAUSED, "the load needs " + need));
+  }
+
   /** A harm comes before whatever has set the count. */
   private Optional<Named> incident() {
     return harm()
@@ -145,6 +168,9 @@ public final class ShortReason {
   }
 
   private Cause remedy() {
+    if (decision.parameters().pause().stopsScaleUps(decision.stamp().now())) {
+      return Cause.PAUSED;
+    }
     if (running >= decision.load().orElseThrow().lesson().need().mostUseful()) {
       return Cause.PARTITIONS;
     }

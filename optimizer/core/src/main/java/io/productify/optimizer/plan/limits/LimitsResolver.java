@@ -26,8 +26,8 @@ public record LimitsResolver(Function<String, LocalCalendar> calendars, PolicyRe
     context.begin(Stage.LIMITS);
     PlanRequest request = policies.narrow(context.request(), lastCount);
     Limits planned = CalendarLimits.of(calendars.apply(request.target().name()), context);
-    Limits scheduled =
-        new Limits(planned.clamp(request.reported().countReset() ? lastCount : 0), planned.max());
+    int restored = request.reported().countReset() ? lastCount : 0;
+    Limits scheduled = new Limits(planned.clamp(restored), planned.max());
     PlanRequest.Counts counts = request.counts();
     Limits policy = counts.limits();
     int max = scheduled.max() == 0 ? policy.max() : policy.clamp(scheduled.max());
@@ -35,6 +35,7 @@ public record LimitsResolver(Function<String, LocalCalendar> calendars, PolicyRe
     return new EffectiveLimits(
         request,
         scheduled,
-        new Fleet(counts.current(), counts.pending(), limits, context.parameters().ramp()));
+        new Fleet(counts.current(), counts.pending(), limits, context.parameters().ramp()),
+        policy.clamp(Math.max(restored, counts.current() + counts.pending())));
   }
 }

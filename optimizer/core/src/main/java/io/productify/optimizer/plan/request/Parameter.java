@@ -57,6 +57,10 @@ public enum Parameter {
   SPARE_REPLICAS(whole(0, 10_000).orPercentage(), null),
   /** Lowest and highest counts by time of day. */
   SCHEDULE(Schedule.TYPE, null),
+  /** No count falls while this is true, or until the time that it names. */
+  PAUSE_SCALE_DOWN(Pause.TYPE, null),
+  /** No count rises while this is true, or until the time that it names. */
+  PAUSE_SCALE_UP(Pause.TYPE, null),
   /** Minimum length of the plan, seconds. */
   PLAN_LOOKAHEAD_SECONDS(whole(0, 7200).in(SECONDS), 600),
   /** Whether the budget limits the spending rate, or the total cost of the horizon. */

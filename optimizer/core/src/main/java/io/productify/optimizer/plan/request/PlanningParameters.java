@@ -7,6 +7,7 @@ import io.productify.optimizer.plan.engine.Prices;
 import io.productify.optimizer.plan.engine.Ramp;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -68,6 +69,14 @@ public final class PlanningParameters {
     }
     configuration.forEach((parameter, value) -> put(parameter, value, Origin.CONFIGURATION));
     request.forEach((parameter, value) -> put(parameter, value, Origin.REQUEST));
+    for (Parameter pause : List.of(Parameter.PAUSE_SCALE_DOWN, Parameter.PAUSE_SCALE_UP)) {
+      // Only false exempts an application from a pause of all, and no end that was left behind.
+      Object own = request.getOrDefault(pause, false);
+      Object ofAll = configuration.getOrDefault(pause, false);
+      if (!own.equals(false) && Pause.end(ofAll).isAfter(Pause.end(own))) {
+        put(pause, ofAll, Origin.CONFIGURATION);
+      }
+    }
     // Without a price of its own, backlog costs as much as soft shortfall.
     values.putIfAbsent(Parameter.CARRY_COST, values.get(Parameter.SLA_SOFT));
   }
@@ -186,6 +195,13 @@ public final class PlanningParameters {
   /** Returns every value that is set, in the order of {@link Parameter}. */
   public Map<Parameter, InForce> inForce() {
     return new EnumMap<>(values);
+  }
+
+  /** Returns the directions in which scaling is paused. */
+  public Pause pause() {
+    return new Pause(
+        Pause.end(value(Parameter.PAUSE_SCALE_DOWN).orElse(false)),
+        Pause.end(value(Parameter.PAUSE_SCALE_UP).orElse(false)));
   }
 
   private Optional<Object> value(Parameter parameter) {

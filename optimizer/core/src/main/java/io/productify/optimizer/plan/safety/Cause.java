@@ -97,6 +97,11 @@ public enum Cause {
       "",
       "An [event, a schedule](../how-to/events.md) or a [reactive rule](../explanation/reactive-rules.md) has set the count.",
       "at least 15 by the calendar"),
+  PAUSED(
+      "%s",
+      "",
+      "An operator has [paused](../how-to/pause-scaling.md) this direction. The sentence that follows says until when.",
+      "the load needs 4"),
   FIRST_DAY(
       "less than a day of CPU is known",
       "No action is needed",

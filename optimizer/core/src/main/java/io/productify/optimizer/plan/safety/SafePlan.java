@@ -116,7 +116,9 @@ public record SafePlan(
       /** The answer becomes a minimum, and had replicas that only the assisted autoscaler keeps. */
       ASSIST,
       /** The plan had more replicas than a scale-up that lowered the throughput allows. */
-      CONTENTION
+      CONTENTION,
+      /** The plan had a change in a direction that an operator has paused. */
+      PAUSE
     }
   }
 

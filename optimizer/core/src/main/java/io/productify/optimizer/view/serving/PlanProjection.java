@@ -6,6 +6,8 @@ import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.engine.Proportional;
 import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.Pause;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.OptionalDouble;
 
@@ -88,6 +90,7 @@ public record PlanProjection(
   private static int[] replicas(Decision decision) {
     int[] answer = decision.plan().desired();
     int[] plan = decision.plan().wholePlan();
+    Pause pause = decision.parameters().pause();
     int passed = decision.problem().map(PlanProblem::stepsPassed).orElse(0);
     int startup = decision.served().first() - passed;
     int floor = decision.served().highestFloor().isPresent() ? answer[answer.length - 1] : 0;
@@ -98,7 +101,9 @@ public record PlanProjection(
       } else if (step < startup + answer.length) {
         replicas[step] = answer[step - startup];
       } else {
-        replicas[step] = Math.max(floor, plan[step + passed]);
+        Instant time = decision.stamp().now().plusSeconds((long) step * decision.stepSeconds());
+        replicas[step] =
+            pause.allowed(replicas[step - 1], Math.max(floor, plan[step + passed]), time);
       }
       // Removed replicas stop at once.
       replicas[step] =
