@@ -59,9 +59,9 @@ public final class ApplicationRegistry {
           "optimizer.serving-capacity must be at least 1, was " + capacity);
     }
     this.store = store;
-    this.entries = BoundedMap.leastRecentlyUsed(capacity);
-    this.sizes = BoundedMap.leastRecentlyUsed(capacity);
-    this.baselines = BoundedMap.leastRecentlyUsed(capacity);
+    this.entries = BoundedMap.keepingIdleEntries(capacity);
+    this.sizes = BoundedMap.keepingIdleEntries(capacity);
+    this.baselines = BoundedMap.keepingIdleEntries(capacity);
   }
 
   private synchronized Entry entry(ScalingTarget target) {

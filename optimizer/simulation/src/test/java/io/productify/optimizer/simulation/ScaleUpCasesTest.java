@@ -53,7 +53,6 @@ class ScaleUpCasesTest {
     /** The load rises, and half of the replicas stop serving. */
     UNREADY_REPLICAS(Fault.SURGE.of(2), Fault.REPLICA_CRASH.of(3).lasting("0s"));
 
-    @SuppressWarnings("ImmutableEnumChecker")
     private final Event[] events;
 
     Trouble(Event... events) {

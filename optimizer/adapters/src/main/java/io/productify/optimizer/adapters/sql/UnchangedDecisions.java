@@ -46,7 +46,7 @@ final class UnchangedDecisions {
 
   /** Of more applications than this at one time, some keep all their decisions. */
   UnchangedDecisions(int applications) {
-    this.previous = BoundedMap.leastRecentlyUsed(applications);
+    this.previous = BoundedMap.keepingIdleEntries(applications);
   }
 
   /** Forgets how far the pass has come. */
