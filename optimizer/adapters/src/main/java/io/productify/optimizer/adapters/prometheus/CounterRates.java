@@ -13,11 +13,8 @@ import io.productify.optimizer.load.source.Selector;
  */
 record CounterRates(Dialect dialect, RateSpans spans, boolean steady) {
 
-  /**
-   * A counter that goes back three times in so many scrapes is that of changing workers, not of a
-   * restart.
-   */
-  private static final int JUMPING_SCRAPES = 40;
+  /** A counter that goes back more often is that of changing workers. */
+  static final int RESETS_OF_RESTARTS = 2;
 
   /** A jump may be seen so many scrapes late. */
   private static final int LATE_SCRAPES = 3;
@@ -109,8 +106,8 @@ record CounterRates(Dialect dialect, RateSpans spans, boolean steady) {
 
   /** Returns the series that keep going back, as if each scrape reached another worker. */
   String jumping(Selector counter) {
-    return "resets(%s[%ds]) > 2"
-        .formatted(PromQl.selector(counter), JUMPING_SCRAPES * spans.scrapeSeconds());
+    return "resets(%s[%ds]) > %d"
+        .formatted(PromQl.selector(counter), spans.jumpingSeconds(), RESETS_OF_RESTARTS);
   }
 
   /**
@@ -119,7 +116,7 @@ record CounterRates(Dialect dialect, RateSpans spans, boolean steady) {
   String reporters(Selector counter, Grouping grouping) {
     if (steady) {
       String count = "count " + grouping.by(PromQl.REPORTER_LABELS);
-      int seconds = Math.max(spans.memorySeconds(), JUMPING_SCRAPES * spans.scrapeSeconds());
+      int seconds = Math.max(spans.memorySeconds(), spans.jumpingSeconds());
       return "(%s or %s (%s) > bool 0)"
           .formatted(
               SteadyFirst.marking("%s (%s)".formatted(count, PromQl.resets(counter, seconds))),

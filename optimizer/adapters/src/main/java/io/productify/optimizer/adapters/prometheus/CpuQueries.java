@@ -32,6 +32,11 @@ record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQueries {
   }
 
   @Override
+  public PrometheusAnswer named(PrometheusAnswer answer) {
+    return series.tag(answer);
+  }
+
+  @Override
   public boolean isCountedByProxy() {
     return true;
   }
@@ -75,7 +80,7 @@ record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQueries {
   }
 
   ReplicaQueries ofReplicas() {
-    return new ReplicaQueries(series, rates.spans());
+    return new ReplicaQueries(series.ofEachPod(), rates.spans());
   }
 
   /**

@@ -8,11 +8,14 @@ import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.load.source.PodNames;
 import io.productify.optimizer.load.source.Selector;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,7 +40,11 @@ final class CpuSeries {
   private final List<LabelMatcher> matchers = new ArrayList<>();
   private final LabelMatcher names;
 
+  /** Whether the store gives pods the label of their workload, as an aggregation needs it. */
+  private final boolean tagsPods;
+
   CpuSeries(SeriesSettings settings, List<ScalingTarget> targets) {
+    this.tagsPods = true;
     this.first = targets.get(0);
     this.orchestrator = first.identity().loadOrDefault().orchestrator();
     this.members = Members.of(targets.stream().map(this::own).toList());
@@ -48,6 +55,47 @@ final class CpuSeries {
       // A configured matcher may be one for requests, whose label these series lack.
       settings.configured().stream().map(LabelMatcher::unlessAbsent).forEach(matchers::add);
     }
+  }
+
+  private CpuSeries(CpuSeries tagged) {
+    this.tagsPods = false;
+    this.first = tagged.first;
+    this.orchestrator = tagged.orchestrator;
+    this.members = tagged.members;
+    this.names = tagged.names;
+    matchers.addAll(tagged.matchers);
+  }
+
+  /** Returns these series for queries that keep each pod, whose answer {@link #tag} completes. */
+  CpuSeries ofEachPod() {
+    return new CpuSeries(this);
+  }
+
+  /** Gives each pod the label of its workload. The store would try the pattern on each series. */
+  PrometheusAnswer tag(PrometheusAnswer answer) {
+    if (orchestrator != Orchestrator.KUBERNETES || !grouping().labels().contains(WORKLOAD)) {
+      return answer;
+    }
+    Pattern pattern = Pattern.compile(workloadOfPod());
+    Map<String, String> workloads = new HashMap<>();
+    Function<String, String> workload =
+        pod ->
+            Optional.of(pattern.matcher(pod))
+                .filter(Matcher::matches)
+                .map(name -> name.group(1))
+                .orElse("");
+    return answer.with(
+        answer.series().stream()
+            .map(
+                one ->
+                    one.label(POD).isEmpty()
+                        ? one
+                        : one.with(WORKLOAD, workloads.computeIfAbsent(one.label(POD), workload)))
+            .toList());
+  }
+
+  private String workloadOfPod() {
+    return "(.+?)" + podNames().ending();
   }
 
   private List<LabelMatcher> own(ScalingTarget target) {
@@ -248,7 +296,7 @@ final class CpuSeries {
     return tagged(
         expression.apply(PromQl.selector(series.where(List.of(pods())).where(matchers))),
         POD,
-        "(.+?)" + podNames().ending());
+        workloadOfPod());
   }
 
   private String positive(String metric, String further) {
@@ -273,7 +321,7 @@ final class CpuSeries {
                 "%s{%s%s}"
                     .formatted(metric, further.isEmpty() ? "" : further + ",", conditions(name)));
     return switch (orchestrator) {
-      case KUBERNETES -> tagged(named.apply(pods()), POD, "(.+?)" + podNames().ending());
+      case KUBERNETES -> tagged(named.apply(pods()), POD, workloadOfPod());
       case SWARM -> tagged(named.apply(namesIn(SERVICE)), SERVICE, "(.+)");
       // Nomad's label job is exported_job, unless the scrape has honor_labels.
       case NOMAD ->
@@ -313,7 +361,7 @@ final class CpuSeries {
   }
 
   private String tagged(String series, String label, String regex) {
-    return members.grouping().labels().contains(WORKLOAD)
+    return members.grouping().labels().contains(WORKLOAD) && (tagsPods || !label.equals(POD))
         ? "label_replace(%s,\"%s\",\"$1\",\"%s\",%s)"
             .formatted(series, WORKLOAD, label, PromQl.quoted(regex))
         : "(" + series + ")";

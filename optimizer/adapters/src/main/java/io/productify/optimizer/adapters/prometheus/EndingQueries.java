@@ -25,14 +25,14 @@ import java.util.stream.Stream;
  */
 record EndingQueries(SourceQueries load, String prefix) {
 
-  private static final String REQUESTS = "requests";
+  static final String REQUESTS = "requests";
   private static final String ERRORS = "errors";
   private static final String ABANDONED = "abandoned";
   private static final String ARRIVALS = "arrivals %d.%d";
   private static final String CALLERS = "callers";
 
   /** The label with the index of the candidate that has answered. */
-  private static final String CANDIDATE = "candidate";
+  static final String CANDIDATE = "candidate";
 
   /** Errors beyond this multiple of the requests are a false sample. */
   private static final double IMPOSSIBLE = 1.05;
@@ -82,7 +82,7 @@ record EndingQueries(SourceQueries load, String prefix) {
     return "sum %s (%s)".formatted(load.grouping().by(kept), ofTargets);
   }
 
-  private static List<String> statusLabels(SourceSeries each) {
+  static List<String> statusLabels(SourceSeries each) {
     return each.countsErrors() ? each.statusLabels() : List.of();
   }
 

@@ -40,6 +40,7 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
 
   private final QueryApi client;
   private final WindowReader windows;
+  private final SampleReader samples;
   private final ReadingQueue ofOthers;
   private final ReadingQueue ofBatches;
   private final BiConsumer<List<Load>, Instant> onRead;
@@ -96,11 +97,13 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
    */
   FleetReader(
       WindowReader windows,
+      SampleReader samples,
       PrometheusSettings settings,
       ReadingQueue queue,
       BiConsumer<List<Load>, Instant> onRead) {
     this.client = windows.client();
     this.windows = windows;
+    this.samples = samples;
     this.ofOthers = queue;
     this.ofBatches =
         new ReadingQueue(
@@ -191,11 +194,12 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
   }
 
   private Uni<PrometheusAnswer> counted(Uni<PrometheusAnswer> query) {
-    return query.invoke(
-        () -> {
-          answers.incrementAndGet();
-          failing = false;
-        });
+    return query.invoke(this::countAnswer);
+  }
+
+  private void countAnswer() {
+    answers.incrementAndGet();
+    failing = false;
   }
 
   private Batches.Read<Result> failed(Throwable failure, long answersBefore) {
@@ -220,10 +224,26 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     int longest =
         batch.stream().mapToInt(member -> tail(first, member).length()).max().orElseThrow();
     TimeGrid tail = first.window().part(points - Math.min(MAX_POINTS, longest), points);
+    List<Outcomes.Query> spans =
+        first.load().queries(dialect) instanceof SourceQueries ? spans(batch) : List.of();
+    return samples
+        .read(loads, new SampleReader.Wanted(tail, spans, dialect))
+        .invoke(
+            sampled -> {
+              if (sampled.hasAny()) {
+                countAnswer();
+              }
+            })
+        .flatMap(sampled -> ask(sampled, tail, spans));
+  }
+
+  private Uni<List<Optional<Result>>> ask(
+      SampledBatch sampled, TimeGrid tail, List<Outcomes.Query> spans) {
+    List<Load> loads = sampled.loads();
     List<Uni<List<Optional<PrometheusAnswer>>>> parts = new ArrayList<>();
-    boolean cpu = first.load().target().isCpu();
+    boolean cpu = loads.get(0).target().isCpu();
     parts.add(
-        window(loads, tail, dialect)
+        window(sampled, tail)
             .call(
                 answers ->
                     windows
@@ -241,18 +261,13 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
                                 .mapToObj(loads::get)
                                 .toList(),
                             tail)));
-    List<Outcomes.Query> spans =
-        first.load().queries(dialect) instanceof SourceQueries ? spans(batch) : List.of();
-    spans.forEach(
-        span ->
-            parts.addAll(
-                outcomes(loads, span, Instant.ofEpochSecond(tail.endEpochSecond()), dialect)));
+    spans.forEach(span -> parts.addAll(outcomes(sampled, span, tail)));
     return Uni.join()
         .all(parts)
         .andCollectFailures()
         .map(
             all ->
-                IntStream.range(0, batch.size())
+                IntStream.range(0, loads.size())
                     .mapToObj(
                         member ->
                             result(tail, spans, all.stream().map(one -> one.get(member)).toList())
@@ -260,20 +275,19 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
                     .toList());
   }
 
-  private Uni<List<Optional<PrometheusAnswer>>> window(
-      List<Load> loads, TimeGrid tail, Dialect dialect) {
-    Load first = loads.get(0);
+  private Uni<List<Optional<PrometheusAnswer>>> window(SampledBatch batch, TimeGrid tail) {
+    Load first = batch.loads().get(0);
+    Dialect dialect = batch.dialect();
     TimeGrid asked =
         first.queries(dialect) instanceof QueueQueries queue ? queue.sampled(tail) : tail;
-    return SteadyFirst.send(
-        loads,
-        dialect,
+    return batch.send(
+        sampled -> Optional.of(sampled.window()),
         queries ->
             queries instanceof QueueQueries queue
                 ? new ListQuery<>(queue.steps(asked.stepSeconds()), queue::split)
                 : new ListQuery<>(
                     WindowReader.queries(first.series(), queries),
-                    queries.members().orElseThrow()::splitSums),
+                    answer -> queries.members().orElseThrow().splitSums(queries.named(answer))),
         named -> counted(client.range(first.queries(dialect).counterNames(), named, asked)));
   }
 
@@ -297,7 +311,10 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
 
   /** Callers name an application by other labels, so each has a query of its own. */
   private List<Uni<List<Optional<PrometheusAnswer>>>> outcomes(
-      List<Load> loads, Outcomes.Query span, Instant end, Dialect dialect) {
+      SampledBatch batch, Outcomes.Query span, TimeGrid tail) {
+    List<Load> loads = batch.loads();
+    Dialect dialect = batch.dialect();
+    Instant end = Instant.ofEpochSecond(tail.endEpochSecond());
     SourceQueries first = loads.get(0).queries(dialect).ofSource().orElseThrow();
     Function<Map<String, String>, Uni<PrometheusAnswer>> send =
         named -> counted(client.instant(first.counterNames(), named, end));
@@ -305,9 +322,8 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
         queries -> new OutcomeQueries(queries.ofSource().orElseThrow(), span, 0, 0);
     List<Uni<List<Optional<PrometheusAnswer>>>> answered = new ArrayList<>();
     answered.add(
-        SteadyFirst.send(
-            loads,
-            dialect,
+        batch.send(
+            sampled -> Optional.ofNullable(sampled.outcomes().get(span)),
             of.andThen(
                 queries ->
                     new ListQuery<>(

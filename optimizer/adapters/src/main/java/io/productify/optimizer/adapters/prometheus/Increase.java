@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  */
 record Increase(int seconds, int ageSeconds, CounterRates rates, Grouping grouping) {
 
-  private static final int MAX_LATE_SCRAPES = 2;
+  static final int MAX_LATE_SCRAPES = 2;
 
   /**
    * Returns the increase of a counter. One that is new or fell by half has begun at 0; one of a new

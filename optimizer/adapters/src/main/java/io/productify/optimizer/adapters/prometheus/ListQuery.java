@@ -1,8 +1,10 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import io.smallrye.mutiny.Uni;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -13,6 +15,12 @@ import java.util.stream.Stream;
  * @param split returns the result of each application from their answer
  */
 record ListQuery<R>(Map<String, String> named, Function<PrometheusAnswer, List<R>> split) {
+
+  ListQuery<R> without(Set<String> names) {
+    Map<String, String> rest = new LinkedHashMap<>(named);
+    rest.keySet().removeAll(names);
+    return new ListQuery<>(rest, split);
+  }
 
   /**
    * Returns the result of each application. A list whose names make a query too long is halved.

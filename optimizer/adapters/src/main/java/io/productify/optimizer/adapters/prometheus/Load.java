@@ -64,7 +64,7 @@ final class Load {
               answer ->
                   queries
                       .members()
-                      .map(members -> members.split(answer))
+                      .map(members -> members.split(queries.named(answer)))
                       .orElseGet(() -> List.of(answer)));
         },
         named -> send.apply(asked, named));

@@ -69,6 +69,11 @@ sealed interface LoadQueries
     return Optional.empty();
   }
 
+  /** Returns an answer in which each series has the labels of {@link #grouping}. */
+  default PrometheusAnswer named(PrometheusAnswer answer) {
+    return answer;
+  }
+
   default Grouping grouping() {
     return members().map(Members::grouping).orElse(Grouping.NONE);
   }

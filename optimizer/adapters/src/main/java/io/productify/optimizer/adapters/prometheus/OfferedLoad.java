@@ -15,7 +15,7 @@ import java.util.function.Function;
 final class OfferedLoad {
 
   static final String WITHOUT_WORK = "without_work";
-  private static final String THEIR_SECONDS = "without_work_seconds";
+  static final String THEIR_SECONDS = "without_work_seconds";
   private static final String UNANSWERED = "unanswered";
 
   /**

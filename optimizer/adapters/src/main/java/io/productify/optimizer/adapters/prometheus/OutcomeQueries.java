@@ -23,6 +23,8 @@ record OutcomeQueries(SourceQueries load, Outcomes.Query asked, int ageSeconds, 
   /** The prefixes of the names of the two spans. */
   private static final String NEWEST = "outcome_";
 
+  static final String NEWEST_REQUESTS = NEWEST + EndingQueries.REQUESTS;
+
   private static final String BACKFILL = "backfill_";
 
   private static final String SERVING = "outcome_serving";
@@ -93,7 +95,7 @@ record OutcomeQueries(SourceQueries load, Outcomes.Query asked, int ageSeconds, 
     return Math.max(asked.seconds(), spans().seconds());
   }
 
-  private int countedSeconds() {
+  int countedSeconds() {
     int interval = spans().intervalSeconds();
     return (asked.seconds() + interval - 1) / interval * interval;
   }

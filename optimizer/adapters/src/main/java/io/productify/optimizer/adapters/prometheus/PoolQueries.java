@@ -8,7 +8,7 @@ import java.util.function.Function;
 
 /** The queries for the workers of replicas that count their own requests, and their reading. */
 record PoolQueries(SourceQueries load) {
-  private static final String IMBALANCE = "pool imbalance";
+  static final String IMBALANCE = "pool imbalance";
   private static final String SIZE = "pool size";
 
   /** In a shorter time, chance would make one replica the busiest. */
@@ -21,11 +21,15 @@ record PoolQueries(SourceQueries load) {
         : Optional.empty();
   }
 
+  static int imbalanceSeconds(RateSpans spans) {
+    return Math.max(IMBALANCE_SECONDS, spans.seconds());
+  }
+
   /** Returns the queries of each point of a window, by their names. */
   Map<String, String> points() {
     Map<String, String> queries = new LinkedHashMap<>();
     Grouping grouping = load.grouping();
-    int span = Math.max(IMBALANCE_SECONDS, load.rates().spans().seconds());
+    int span = imbalanceSeconds(load.rates().spans());
     load.firstWithData(
             each ->
                 each.histogram()

@@ -79,6 +79,10 @@ final class PromQl {
                     <= MAX_BYTES);
   }
 
+  static boolean fits(String query) {
+    return bytesOf(query) <= MAX_BYTES;
+  }
+
   private static int bytesOf(String text) {
     return text.getBytes(StandardCharsets.UTF_8).length;
   }

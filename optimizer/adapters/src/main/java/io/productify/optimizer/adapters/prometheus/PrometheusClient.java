@@ -150,16 +150,28 @@ final class PrometheusClient implements QueryApi {
 
   @Override
   public Uni<PrometheusAnswer> instant(List<String> asked, String promQl, Instant at) {
+    return at(asked, promQl, at, false);
+  }
+
+  @Override
+  public Uni<PrometheusAnswer> samples(List<String> asked, String promQl, Instant at) {
+    return at(asked, promQl, at, true);
+  }
+
+  private Uni<PrometheusAnswer> at(List<String> asked, String promQl, Instant at, boolean range) {
     return Uni.createFrom()
         .deferred(
             () ->
                 ask(
                     asked,
-                    false,
+                    range,
                     true,
                     Map.of("query", promQl, "time", Long.toString(at.getEpochSecond()))));
   }
 
+  /**
+   * @param range whether each series of the answer has many samples
+   */
   private Uni<PrometheusAnswer> ask(
       List<String> asked, boolean range, boolean compressed, Map<String, String> parameters) {
     if (pauses.isPaused()) {
@@ -168,7 +180,7 @@ final class PrometheusClient implements QueryApi {
               unusable(
                   asked, "it has asked us to wait (429 or Retry-After)", QueryFailure.Kind.BUSY));
     }
-    String path = range ? "/api/v1/query_range" : "/api/v1/query";
+    String path = parameters.containsKey("step") ? "/api/v1/query_range" : "/api/v1/query";
     String form = form(parameters);
     boolean inAddress = form.length() <= LONGEST_QUERY_IN_ADDRESS;
     HttpRequest<Buffer> request =

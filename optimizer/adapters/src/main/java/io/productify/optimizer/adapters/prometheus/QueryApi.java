@@ -53,6 +53,18 @@ public interface QueryApi extends AutoCloseable {
   /** Asks for the samples at one moment, with the same failures as {@link #range}. */
   Uni<PrometheusAnswer> instant(List<String> asked, String promQl, Instant at);
 
+  /**
+   * Asks for the samples of a selector with a range, as they are stored and in the order of their
+   * times. A client that cannot do so refuses the query.
+   */
+  default Uni<PrometheusAnswer> samples(List<String> asked, String promQl, Instant at) {
+    return Uni.createFrom()
+        .failure(
+            () ->
+                PrometheusClient.unusable(
+                    asked, "it does not send samples", QueryFailure.Kind.TURNED_DOWN));
+  }
+
   /** Asks for named queries on a grid, in as few requests as their length allows. */
   default Uni<PrometheusAnswer> range(
       List<String> asked, Map<String, String> named, TimeGrid grid) {

@@ -9,6 +9,8 @@ package io.productify.optimizer.adapters.prometheus;
  */
 record RateSpans(int scrapeSeconds, int configuredSeconds, int flushSeconds) {
 
+  private static final int JUMPING_SCRAPES = 40;
+
   /** Creates the ranges of a load that is scraped as configured. */
   RateSpans(int configuredSeconds) {
     this(configuredSeconds, configuredSeconds, 0);
@@ -47,6 +49,11 @@ record RateSpans(int scrapeSeconds, int configuredSeconds, int flushSeconds) {
   /** Returns the steps for which a rate remembers a sample, at least 3. */
   int memorySteps(int stepSeconds) {
     return Math.max(3, (memorySeconds() + flushSeconds + stepSeconds - 1) / stepSeconds);
+  }
+
+  /** Returns the range in which resets are counted, to tell changing workers from restarts. */
+  int jumpingSeconds() {
+    return JUMPING_SCRAPES * scrapeSeconds;
   }
 
   /** Tells whether the shortest range holds three scrapes or more. */

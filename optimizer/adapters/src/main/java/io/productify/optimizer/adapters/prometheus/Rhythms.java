@@ -47,6 +47,14 @@ final class Rhythms {
     found.computeIfPresent(app, (key, old) -> new Found(old.spans(), old.expiry().soon()));
   }
 
+  /** Takes note of samples that show the known rhythm, which saves its queries. */
+  void confirm(String app, Instant now) {
+    found.computeIfPresent(
+        app,
+        (key, old) ->
+            old.expiry().isNear(now) ? new Found(old.spans(), Expiry.usual(app, now)) : old);
+  }
+
   /** Reads the rhythms of a batch again if one of them is due. */
   Uni<Void> refresh(QueryApi client, List<Load> batch, Instant now) {
     if (batch.stream().noneMatch(load -> isDue(load.app(), now))) {

@@ -31,8 +31,12 @@ public record SampleSeries(Map<String, String> labels, double[] epochSeconds, do
 
   /** Returns it as a series of one of several joined queries. */
   SampleSeries answering(String query) {
+    return with(PromQl.SERIES, query);
+  }
+
+  SampleSeries with(String label, String value) {
     Map<String, String> named = new HashMap<>(labels);
-    named.put(PromQl.SERIES, query);
+    named.put(label, value);
     return new SampleSeries(named, epochSeconds, values);
   }
 

@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
  */
 record ScrapedLoad(MetricsWindow window, int[] reporters) {
 
-  private static final String CEILING = "ceiling";
-  private static final String REPORTERS = "reporters";
+  static final String CEILING = "ceiling";
+  static final String REPORTERS = "reporters";
 
   /** The usual longest time between two plans. */
   private static final int RECENT_POINTS = 4;

@@ -178,11 +178,17 @@ public record SeriesSettings(
       Selector counter,
       Grouping grouping,
       Function<Selector, String> expression) {
-    return Stream.of(counter.without(requestMatchers), withAllRequests(identity, counter))
-        .distinct()
+    return showingReporters(identity, counter).stream()
         .map(expression)
         .reduce((first, all) -> "(%s) or %s (%s)".formatted(first, grouping.on(List.of()), all))
         .map("(%s)"::formatted)
         .orElseThrow();
+  }
+
+  /** Returns those series, in the order in which they count. */
+  List<Selector> showingReporters(Identity identity, Selector counter) {
+    return Stream.of(counter.without(requestMatchers), withAllRequests(identity, counter))
+        .distinct()
+        .toList();
   }
 }

@@ -81,12 +81,13 @@ record SourceSeries(
 
   /** Returns the series of a metric whose requests are surely load. */
   Selector ofLoad(Selector metric) {
-    return metric
-        .where(matchers())
-        .where(
-            Stream.concat(refused().stream().filter(any -> refusalsApart), withoutWork().stream())
-                .map(LabelMatcher::negated)
-                .toList());
+    return metric.where(matchers()).where(statusesOfLoad());
+  }
+
+  List<LabelMatcher> statusesOfLoad() {
+    return Stream.concat(refused().stream().filter(any -> refusalsApart), withoutWork().stream())
+        .map(LabelMatcher::negated)
+        .toList();
   }
 
   /** Adds up the rates of each target. */

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.function.LongToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -49,6 +50,23 @@ class RealBatchesTest {
   /** The second would match the first as a regular expression, and the third looks like a query. */
   private static final List<String> NAMES = List.of("a-b", "a.b", "sum($1} on (c|d");
 
+  /** Each is a namespace in which the counters of one of two pods have that fault. */
+  private static final List<String> FAULTS =
+      List.of(
+          "none",
+          "restarted",
+          "workers",
+          "calmed",
+          "young",
+          "ended",
+          "late",
+          "lost",
+          "copied",
+          "probed",
+          "infinite",
+          "fast",
+          "slow");
+
   @TempDir private static Path directory;
   private static RealPrometheus prometheus;
   private static Vertx vertx;
@@ -64,6 +82,7 @@ class RealBatchesTest {
     for (int i = 0; i < NAMES.size(); i++) {
       write(series, "'" + NAMES.get(i) + "'", i + 1);
     }
+    FAULTS.forEach(fault -> writeFault(series, fault));
     series
         .counter("http_requests_total{app=web,namespace=one}", 10)
         .counter("http_requests_total{app=web,namespace=two}", 20)
@@ -130,6 +149,51 @@ class RealBatchesTest {
             "haproxy_backend_response_time_average_seconds{proxy=%s}".formatted(name), 0.1 * size);
   }
 
+  private static void writeFault(RemoteWrite series, String fault) {
+    LongToDoubleFunction uneven = ago -> 1e6 - 10 * ago + 20 * Math.sin(ago);
+    LongToDoubleFunction faulty =
+        ago ->
+            switch (fault) {
+              case "restarted" -> ago < 40 ? 10 * (40 - ago) : uneven.applyAsDouble(ago);
+              case "workers" -> uneven.applyAsDouble(ago) - (ago % 45 == 0 ? 5000 : 0);
+              case "calmed" -> uneven.applyAsDouble(ago) - (ago % 45 == 0 && ago > 300 ? 5000 : 0);
+              case "young" -> ago < 40 ? 10 * (32 - ago) : Double.NaN;
+              case "ended" -> ago < 20 ? Double.NaN : uneven.applyAsDouble(ago);
+              case "infinite" -> ago == 30 ? Double.POSITIVE_INFINITY : uneven.applyAsDouble(ago);
+              default -> uneven.applyAsDouble(ago);
+            };
+    series.scrapedEvery(Map.of("fast", 5, "slow", 30).getOrDefault(fault, 15));
+    String probes = fault.equals("probed") ? ",uri=/health" : "";
+    writePod(series, "namespace=%s,pod=a,job=pods%s".formatted(fault, probes), uneven);
+    if (fault.equals("copied")) {
+      writePod(series, "namespace=copied,pod=a,job=services", ago -> 1e6 - 10 * ago);
+    }
+    series.without(
+        ago -> (fault.equals("late") && ago < 20) || (fault.equals("lost") && ago == 30));
+    writePod(series, "namespace=%s,pod=b,job=pods%s".formatted(fault, probes), faulty);
+    series.without(ago -> false).scrapedEvery(15);
+  }
+
+  private static void writePod(RemoteWrite series, String labels, LongToDoubleFunction counted) {
+    Map.of(
+            "status=200,method=GET", 8,
+            "status=200,method=POST", 4,
+            "status=404,method=GET", 3,
+            "status=429,method=GET", 2,
+            "status=500,method=GET", 1)
+        .forEach(
+            (kind, share) -> {
+              String own = "{application=shop,%s,%s}".formatted(labels, kind);
+              series
+                  .series(
+                      "http_server_requests_seconds_count" + own,
+                      ago -> share * counted.applyAsDouble(ago))
+                  .series(
+                      "http_server_requests_seconds_sum" + own,
+                      ago -> 0.01 * share * share * counted.applyAsDouble(ago));
+            });
+  }
+
   @AfterParameterizedClassInvocation
   static void stop() {
     vertx.closeAndAwait();
@@ -146,6 +210,11 @@ class RealBatchesTest {
     @Override
     public Uni<PrometheusAnswer> instant(List<String> asked, String promQl, Instant at) {
       return real.instant(asked, watch.apply(promQl), at);
+    }
+
+    @Override
+    public Uni<PrometheusAnswer> samples(List<String> asked, String promQl, Instant at) {
+      return real.samples(asked, watch.apply(promQl), at);
     }
 
     @Override
@@ -256,9 +325,67 @@ class RealBatchesTest {
         .contains("namespace=~\"" + namespace + "|\"");
   }
 
-  /** Some pods of Micrometer are late, so their outcomes are asked for again. */
+  private static List<ScalingTarget> shops(List<String> faults, String matchers) {
+    return faults.stream().map(fault -> target("micrometer:shop", fault, matchers)).toList();
+  }
+
+  /** VictoriaMetrics has a rate of its own, so it computes all rates itself. */
+  private boolean sendsSamples() {
+    return store != Store.VICTORIA_METRICS;
+  }
+
+  private static boolean asksForSamples(String query) {
+    return query.endsWith("s]");
+  }
+
+  /** A batch has one scrape interval, so the two with another one get a second member. */
   @ParameterizedTest
-  @CsvSource({"traefik, 2", "micrometer, 3", "otel, 2", "envoy, 2", "haproxy, 2", "istio, 4"})
+  @ValueSource(strings = {"", "uri!=/health", "method=POST"})
+  void samplesGiveTheAnswersOfTheQueriesUnderEachFault(String matchers) {
+    List<ScalingTarget> all = new ArrayList<>(shops(FAULTS, matchers));
+    all.add(target("micrometer:shop,other", "fast", matchers));
+    all.add(target("micrometer:shop,other", "slow", matchers));
+
+    assertAsAlone(all, query -> query);
+
+    for (String fault : FAULTS) {
+      assertThat(queries.stream().anyMatch(query -> asksForSamples(query) && query.contains(fault)))
+          .as(fault)
+          .isEqualTo(sendsSamples() && !fault.equals("infinite"));
+    }
+  }
+
+  @Test
+  void eachCounterOfSteadyPodsIsSelectedOnce() {
+    assertAsAlone(shops(List.of("none", "copied"), ""), query -> query);
+
+    assertThat(queries)
+        .filteredOn(RealBatchesTest::asksForSamples)
+        .hasSize(sendsSamples() ? 2 : 0)
+        .allMatch(query -> query.endsWith("[180s]"));
+    assertThat(queries.stream().anyMatch(query -> query.contains("irate(")))
+        .isEqualTo(!sendsSamples());
+    assertThat(queries.stream().anyMatch(query -> query.contains("outcome_requests")))
+        .isEqualTo(!sendsSamples());
+  }
+
+  @Test
+  void aStoreThatRefusesSamplesComputesTheRatesAndIsNotAskedAgain() {
+    assertAsAlone(
+        shops(List.of("none", "copied"), ""), query -> asksForSamples(query) ? query + ")" : query);
+
+    assertThat(queries).hasSize(2).noneMatch(RealBatchesTest::asksForSamples);
+  }
+
+  @Test
+  void oneReadOfSamplesServesApplicationsWithOddNames() {
+    assertThat(assertAsAlone(fleet("micrometer"), query -> query))
+        .allMatch(reading -> reading.orElseThrow().outcomes().isPresent());
+    assertThat(queries).filteredOn(RealBatchesTest::asksForSamples).hasSize(sendsSamples() ? 2 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"traefik, 2", "otel, 2", "envoy, 2", "haproxy, 2", "istio, 4"})
   void theQueriesOfOneApplicationServeAll(String source, int expected) {
     assertThat(assertAsAlone(fleet(source), query -> query))
         .allMatch(reading -> reading.orElseThrow().outcomes().isPresent());
@@ -279,7 +406,7 @@ class RealBatchesTest {
                 query -> query))
         .extracting(reading -> reading.orElseThrow().outcomes().orElseThrow().rates().answered())
         .containsExactly(10.0, 20.0);
-    assertThat(queries).hasSize(2);
+    assertThat(queries).isNotEmpty().allMatch(query -> query.contains("one||two|"));
   }
 
   @Test
