@@ -71,15 +71,9 @@ final class ApplicationReader {
     this.missing = new MissingLoads(settings, background);
     this.endedProxies = new EndedProxies(client, settings.limits().applications());
     this.conventions = new ConventionFinder(settings, missing::series);
-    this.windows = new WindowReader(client, background, settings);
+    this.windows = new WindowReader(client, background, settings, rhythms);
     this.signals = new SignalReader(settings, signalNames);
-    this.fleet =
-        new FleetReader(
-            windows,
-            new SampleReader(client, rhythms, settings.limits()),
-            settings,
-            queue,
-            this::refresh);
+    this.fleet = new FleetReader(windows, settings, queue, this::refresh);
     this.witnesses = new WitnessReader(settings, windows, fleet, queue);
     this.resources = new ResourceReader(client, settings, queue);
     this.presents = new PresentReader(client, settings, signals, rhythms);

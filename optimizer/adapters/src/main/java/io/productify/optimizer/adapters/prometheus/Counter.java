@@ -10,19 +10,16 @@ import java.util.stream.IntStream;
  * @param from index of the first sample in the range
  * @param until index after the last one
  * @param start of the range, epoch seconds
+ * @param closed whether the range includes its start, as in Prometheus 2 and unlike in 3
  */
-record Counter(SampleSeries series, int from, int until, double start, double end) {
+record Counter(SampleSeries series, int from, int until, double start, double end, boolean closed) {
 
   /**
    * A series is taken to go on to an edge of the range that is less than so many intervals away.
    */
   private static final double REACH = 1.1;
 
-  /**
-   * Returns the samples of some seconds. They must be in the order of their times.
-   *
-   * @param closed whether the range includes its start, as in Prometheus 2
-   */
+  /** Returns the samples of some seconds. They must be in the order of their times. */
   static Counter within(SampleSeries series, long end, int seconds, boolean closed) {
     int first = Arrays.binarySearch(series.epochSeconds(), (double) (end - seconds));
     int last = Arrays.binarySearch(series.epochSeconds(), (double) end);
@@ -31,7 +28,18 @@ record Counter(SampleSeries series, int from, int until, double start, double en
         first < 0 ? -first - 1 : first + (closed ? 0 : 1),
         last < 0 ? -last - 1 : last + 1,
         (double) (end - seconds),
-        (double) end);
+        (double) end,
+        closed);
+  }
+
+  static Counter ofAll(SampleSeries series) {
+    return new Counter(
+        series,
+        0,
+        series.values().length,
+        Double.NEGATIVE_INFINITY,
+        Double.POSITIVE_INFINITY,
+        true);
   }
 
   int size() {
@@ -54,7 +62,7 @@ record Counter(SampleSeries series, int from, int until, double start, double en
   /**
    * Returns the increase between the first and the last sample, extended towards the edges of the
    * range and divided by its length. It is extended by half an interval where the series begins or
-   * ends, and never to before the counter was 0. This is {@code rate} of Prometheus 2.42.
+   * ends, and never to before the counter was 0. This is {@code rate} of Prometheus.
    */
   double rate() {
     if (size() < 2) {
@@ -66,11 +74,16 @@ record Counter(SampleSeries series, int from, int until, double start, double en
     }
     double sampled = time(until - 1) - time(from);
     double interval = sampled / (size() - 1);
-    double before = time(from) - start;
-    if (increase > 0 && value(from) >= 0) {
-      before = Math.min(before, sampled * value(from) / increase);
-    }
-    double extended = sampled + reach(before, interval) + reach(end - time(until - 1), interval);
+    double toZero =
+        increase > 0 && value(from) >= 0
+            ? sampled * value(from) / increase
+            : Double.POSITIVE_INFINITY;
+    // The two versions apply the two bounds in another order.
+    double before =
+        closed
+            ? reach(Math.min(time(from) - start, toZero), interval)
+            : Math.min(reach(time(from) - start, interval), toZero);
+    double extended = sampled + before + reach(end - time(until - 1), interval);
     return increase * extended / sampled / (end - start);
   }
 

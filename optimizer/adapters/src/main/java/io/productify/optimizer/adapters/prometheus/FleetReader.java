@@ -40,7 +40,6 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
 
   private final QueryApi client;
   private final WindowReader windows;
-  private final SampleReader samples;
   private final ReadingQueue ofOthers;
   private final ReadingQueue ofBatches;
   private final BiConsumer<List<Load>, Instant> onRead;
@@ -97,13 +96,11 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
    */
   FleetReader(
       WindowReader windows,
-      SampleReader samples,
       PrometheusSettings settings,
       ReadingQueue queue,
       BiConsumer<List<Load>, Instant> onRead) {
     this.client = windows.client();
     this.windows = windows;
-    this.samples = samples;
     this.ofOthers = queue;
     this.ofBatches =
         new ReadingQueue(
@@ -226,7 +223,8 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     TimeGrid tail = first.window().part(points - Math.min(MAX_POINTS, longest), points);
     List<Outcomes.Query> spans =
         first.load().queries(dialect) instanceof SourceQueries ? spans(batch) : List.of();
-    return samples
+    return windows
+        .samples()
         .read(loads, new SampleReader.Wanted(tail, spans, dialect))
         .invoke(
             sampled -> {

@@ -197,7 +197,7 @@ record SampledLoad(
     return isWhole()
         && samples(queries.ofReporters().stream().flatMap(List::stream).distinct().toList())
             .stream()
-            .allMatch(one -> new Counter(one, 0, one.values().length, 0, 0).resets() == 0);
+            .allMatch(one -> Counter.ofAll(one).resets() == 0);
   }
 
   private boolean isWhole() {

@@ -42,13 +42,15 @@ final class WindowReader {
   private final BackgroundParts parts;
   private final QueueReader queues;
   private final ReplicaReader replicas;
+  private final SampleReader samples;
   private final Duration patience;
   private final Scheduler scheduler;
   private final Map<List<Object>, Map<String, String>> written =
       Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(KEPT_QUERIES));
   private final Semaphore wholeReads = new Semaphore(WHOLE_READS_AT_ONCE);
 
-  WindowReader(QueryApi client, BackgroundClient background, PrometheusSettings settings) {
+  WindowReader(
+      QueryApi client, BackgroundClient background, PrometheusSettings settings, Rhythms rhythms) {
     this.client = client;
     this.background = background;
 
@@ -60,6 +62,11 @@ final class WindowReader {
     this.parts = new BackgroundParts(background, windows, patience);
     this.queues = new QueueReader(client, parts, settings);
     this.replicas = new ReplicaReader(settings.limits().applications());
+    this.samples = new SampleReader(client, rhythms, settings.limits());
+  }
+
+  SampleReader samples() {
+    return samples;
   }
 
   ReplicaReader replicas() {

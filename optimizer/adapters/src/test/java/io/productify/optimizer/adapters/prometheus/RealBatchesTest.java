@@ -157,7 +157,7 @@ class RealBatchesTest {
               case "restarted" -> ago < 40 ? 10 * (40 - ago) : uneven.applyAsDouble(ago);
               case "workers" -> uneven.applyAsDouble(ago) - (ago % 45 == 0 ? 5000 : 0);
               case "calmed" -> uneven.applyAsDouble(ago) - (ago % 45 == 0 && ago > 300 ? 5000 : 0);
-              case "young" -> ago < 40 ? 10 * (32 - ago) : Double.NaN;
+              case "young" -> ago < 40 ? 10 * (42 - ago) : Double.NaN;
               case "ended" -> ago < 20 ? Double.NaN : uneven.applyAsDouble(ago);
               case "infinite" -> ago == 30 ? Double.POSITIVE_INFINITY : uneven.applyAsDouble(ago);
               default -> uneven.applyAsDouble(ago);
