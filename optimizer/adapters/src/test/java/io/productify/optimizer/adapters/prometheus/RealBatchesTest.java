@@ -150,7 +150,7 @@ class RealBatchesTest {
   }
 
   private static void writeFault(RemoteWrite series, String fault) {
-    LongToDoubleFunction uneven = ago -> 1e6 - 10 * ago + 20 * Math.sin(ago);
+    LongToDoubleFunction uneven = ago -> 1e6 - 10 * ago + 20 * Math.sin((double) ago);
     LongToDoubleFunction faulty =
         ago ->
             switch (fault) {
