@@ -16,7 +16,11 @@ public interface NomadApi {
 
   /** Returns a body that must be there, and that needs a capability. */
   default Json read(String path, String capability) {
-    Http.Answer answer = get(path);
+    return bodyOf(get(path), path, capability);
+  }
+
+  /** Returns the body of an answer, and throws a {@link Failure} for a refusal. */
+  static Json bodyOf(Http.Answer answer, String path, String capability) {
     if (answer.status() == FORBIDDEN) {
       throw new Failure("its token is not valid, or lacks the capability " + capability);
     }

@@ -43,7 +43,7 @@ public final class NomadGroups implements TaskGroups {
    */
   public NomadGroups(NomadApi nomad, String namespace, Executor threads, Consumer<String> warn) {
     this.nomad = nomad;
-    this.policies = new ScalingPolicies(nomad, namespace);
+    this.policies = new ScalingPolicies(nomad, namespace, cause -> warn.accept(UNREAD + cause));
     this.threads = threads;
     this.warn = warn;
   }

@@ -2,6 +2,7 @@ package io.productify.strategy.nomad;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.client.Failure;
 import io.productify.client.Http;
 import io.productify.client.Json;
 import io.productify.control.Moment;
@@ -10,10 +11,13 @@ import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,6 +35,8 @@ class NomadGroupsTest {
   private static final String SCALE = "/v1/job/shop/scale";
   private static final String DEPLOYMENT = "/v1/job/shop/deployment";
   private static final String POLICIES = "/v1/scaling/policies";
+  private static final String POLICY = "/v1/scaling/policy/";
+  private static final String SILENCE = "no answer";
   private static final String STUB =
       "{ID: %s, Enabled: true, Target: {Namespace: prod, Job: shop, Group: web}}";
   private static final Evaluation.Check CHECK =
@@ -39,13 +45,19 @@ class NomadGroupsTest {
   /** Any other path is forbidden. */
   private final Map<String, String> answers = new HashMap<>();
 
+  private final List<String> asked = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
   private final NomadGroups groups = new NomadGroups(this::get, "*", Runnable::run, warnings::add);
   private Application application = new Application("", "", "", "traefik:shop", "", "", "");
   private Instant now = Instant.parse("2026-01-05T12:00:00Z");
 
   private Http.Answer get(String path) {
-    String body = answers.get(path.substring(0, path.indexOf('?')));
+    String route = path.substring(0, path.indexOf('?'));
+    asked.add(route);
+    String body = answers.get(route);
+    if (SILENCE.equals(body)) {
+      throw new Failure("it does not answer");
+    }
     return new Http.Answer(body == null ? 403 : 200, Json.parse(String.valueOf(body)));
   }
 
@@ -54,7 +66,7 @@ class NomadGroupsTest {
     answers.put(POLICIES, "[" + STUB.formatted("a") + "]");
     for (String id : List.of("a", "b")) {
       answers.put(
-          "/v1/scaling/policy/" + id,
+          POLICY + id,
           "{Max: 8, Policy: {check: [{load: [{query: 'vector(0)', strategy: [{any: [{load: 'traefik:shop', max: 1000000}]}]}]}]}}");
     }
     scale(8, 8, 20, 10);
@@ -193,5 +205,84 @@ class NomadGroupsTest {
     assertThat(after(10)).isEmpty();
     application = new Application("", "web", "", "traefik:shop", "", "prod", "shop");
     assertThat(status().desired()).isEqualTo(8);
+  }
+
+  private void list(Stream<String> ids) {
+    answers.put(POLICIES, ids.map(STUB::formatted).collect(Collectors.joining(",", "[", "]")));
+  }
+
+  private void evaluateForMinutes(int minutes) {
+    IntStream.range(0, 6 * minutes).forEach(any -> after(10));
+  }
+
+  @Test
+  void aForbiddenPolicyHidesNoOtherAndIsNamedOnce() {
+    list(Stream.of("x1", "x2", "x3", "x4", "b"));
+    answers.computeIfPresent(POLICY + "b", (path, body) -> body.replace("Max: 8", "Max: 9"));
+
+    assertThat(status().max()).isEqualTo(9);
+    evaluateForMinutes(120);
+
+    assertThat(warnings)
+        .singleElement()
+        .asString()
+        .contains("policy of prod/shop/web", "read-scaling-policy");
+  }
+
+  @Test
+  void anUnreadablePolicyIsAskedForEverMoreRarelyUntilItIsRead() {
+    String policy = String.valueOf(answers.remove(POLICY + "b"));
+    list(Stream.of("b"));
+
+    evaluateForMinutes(10);
+    // After 10, 20, 40, 80, 160, 280, 400 and 520 s.
+    assertThat(Collections.frequency(asked, POLICY + "b")).isEqualTo(8);
+
+    answers.put(POLICY + "b", policy);
+    assertThat(after(120)).isPresent();
+  }
+
+  @Test
+  void aPolicyThatIsDeletedBeforeItIsReadIsNoFailure() {
+    list(Stream.of("a", "deleted"));
+    after(10);
+    list(Stream.of("a"));
+    evaluateForMinutes(1);
+
+    assertThat(warnings).isEmpty();
+  }
+
+  @Test
+  void aChangedPolicyThatCannotBeReadKeepsItsLastVersion() {
+    list(Stream.of("a, ModifyIndex: 2"));
+    answers.put(POLICY + "a", SILENCE);
+
+    assertThat(status().max()).isEqualTo(8);
+  }
+
+  @Test
+  void policiesWithoutAnAnswerEndAPassWhichTheNextOneContinues() {
+    List<String> silent = IntStream.range(0, 7).mapToObj(number -> "x" + number).toList();
+    silent.forEach(id -> answers.put(POLICY + id, SILENCE));
+    answers.put(POLICY + "first", "{}");
+    list(Stream.of(List.of("first"), silent, List.of("b")).flatMap(List::stream));
+
+    after(10);
+    assertThat(asked).filteredOn(route -> route.startsWith(POLICY + "x")).hasSize(3);
+    after(10);
+
+    assertThat(after(10)).isPresent();
+    assertThat(asked).containsOnlyOnce(POLICY + "first");
+  }
+
+  @Test
+  void aListThatFailsIsAskedForEverMoreRarelyAndTheKnownPoliciesStay() {
+    answers.remove(POLICIES);
+    asked.clear();
+
+    evaluateForMinutes(10);
+
+    assertThat(Collections.frequency(asked, POLICIES)).isEqualTo(8);
+    assertThat(after(10)).isPresent();
   }
 }
