@@ -6,7 +6,6 @@ import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -52,7 +51,7 @@ public final class OptimizerLanes {
   private final Map<String, Lane> lanes = new LinkedHashMap<>();
 
   /** Checks whose last request was never sent. Their next one goes before the others. */
-  private final Set<CheckIdentity> overtaken = new HashSet<>();
+  private final Set<CheckIdentity> overtaken = new LinkedHashSet<>();
 
   // At most one thread per lane, because a lane submits one task at a time.
   private final Executor threads =
@@ -109,8 +108,9 @@ public final class OptimizerLanes {
     synchronized (this) {
       Lane lane = lanes.get(address);
       waited = lane != null && (lane.waiting.remove(entry) || lane.first.remove(entry));
-      if (waited && overtaken.size() < WAITING_EACH) {
-        overtaken.add(entry.check());
+      // The check of a deleted job never comes back.
+      if (waited && overtaken.add(entry.check()) && overtaken.size() > WAITING_EACH) {
+        overtaken.remove(overtaken.iterator().next());
       }
     }
     if (waited) {

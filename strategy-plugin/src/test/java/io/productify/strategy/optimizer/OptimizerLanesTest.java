@@ -242,4 +242,26 @@ class OptimizerLanesTest {
     assertThat(first.get(0)).isCompletedWithValue(DONE);
     assertThat(row).allMatch(reply -> DONE.equals(reply.getNow(null)));
   }
+
+  @Test
+  void checksThatNeverCameBackTakeThatPrecedenceFromNoOther() throws Exception {
+    ask("a", OptimizerLanes.UNDER_WAY_EACH);
+    for (int i = 0; i <= OptimizerLanes.WAITING_EACH; i++) {
+      lanes
+          .ask("a", check("app" + i), Duration.ZERO, thread -> new CompletableFuture<>())
+          .get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    CompletableFuture<PlanReply> other = ask("a");
+    CompletableFuture<PlanReply> newest =
+        lanes.ask(
+            "a",
+            check("app" + OptimizerLanes.WAITING_EACH),
+            PATIENT,
+            thread -> CompletableFuture.completedFuture(DONE));
+    started.get(0).complete(DONE);
+
+    assertThat(newest).isCompletedWithValue(DONE);
+    assertThat(other).isNotDone();
+  }
 }
