@@ -41,6 +41,11 @@ public final class Log {
     }
   }
 
+  /** Forgets a subject in silence, so that its next warning is written. */
+  public synchronized void forget(String subject) {
+    warned.remove(subject);
+  }
+
   /** Replaces the characters with which a label could forge a line or control a terminal. */
   public static String plain(String text) {
     return UNSEEN.matcher(text).replaceAll("?");

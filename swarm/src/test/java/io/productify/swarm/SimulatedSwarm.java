@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,6 +35,9 @@ public final class SimulatedSwarm implements Docker, Time {
 
   /** Tells whether a task can start on a node, by its name. */
   public Predicate<String> startsOn = node -> true;
+
+  /** Receives the id of each node that is about to be updated or removed; it may throw. */
+  public Consumer<String> beforeWriting = node -> {};
 
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final List<Task> tasks = new ArrayList<>();
@@ -133,6 +137,7 @@ public final class SimulatedSwarm implements Docker, Time {
   public synchronized void update(Node read, Json spec) {
     call(
         () -> {
+          beforeWriting.accept(read.id());
           requireVersion(read.version(), node(read.id()).version());
           Node written =
               new Node(
@@ -156,6 +161,7 @@ public final class SimulatedSwarm implements Docker, Time {
 
   @Override
   public synchronized void remove(Node node) {
+    beforeWriting.accept(node.id());
     call(() -> nodes.remove(node.id()));
   }
 

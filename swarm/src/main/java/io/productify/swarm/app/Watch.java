@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,7 +91,11 @@ final class Watch implements Runnable {
             settings.mover(setup, log),
             log);
     NodeReconciler nodes =
-        new NodeReconciler(machines, Settings.within("--dead-cycles", deadCycles, 1_000_000));
+        new NodeReconciler(
+            machines,
+            Settings.within("--dead-cycles", deadCycles, 1_000_000),
+            setup.time(),
+            Executors.newCachedThreadPool());
     Hooks hooks =
         new Hooks(
             loop,

@@ -102,11 +102,14 @@ public final class Mover {
 
   /** Finishes each abandoned move whose node is drained, and undoes the others. */
   public void recover(Cluster cluster) {
-    for (Node node : cluster.nodes()) {
-      Move.notedOn(node)
-          .filter(move -> Lease.hasRunOut(node, timing.time().now()))
-          .ifPresent(move -> recover(move, node, cluster));
-    }
+    cluster.nodes().forEach(node -> recover(node, cluster));
+  }
+
+  /** Does so for the move that is noted on one node, if there is any. */
+  public void recover(Node node, Cluster cluster) {
+    Move.notedOn(node)
+        .filter(move -> Lease.hasRunOut(node, timing.time().now()))
+        .ifPresent(move -> recover(move, node, cluster));
   }
 
   private void recover(Move move, Node node, Cluster cluster) {

@@ -4,6 +4,8 @@ import io.productify.client.Decision;
 import io.productify.client.Failure;
 import io.productify.client.Log;
 import io.productify.client.OptimizerClient;
+import io.productify.client.RetryPause;
+import io.productify.control.Moment;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Service;
@@ -17,7 +19,8 @@ import java.util.OptionalInt;
 
 /**
  * Scales one service. It never waits and never tries again: later cycles look at the replicas, and
- * ask for a new count. One thread uses it at a time.
+ * ask for a new count. If Docker keeps refusing, their orders get a {@link RetryPause}. One thread
+ * uses it at a time.
  */
 public final class Scaler {
 
@@ -40,6 +43,8 @@ public final class Scaler {
   private final long firstVersion;
 
   private Optional<Change> open = Optional.empty();
+  private RetryPause pause = RetryPause.NONE;
+  private String refusal = "";
 
   /**
    * A count to apply.
@@ -90,18 +95,33 @@ public final class Scaler {
     if (order.count() == before) {
       // Without a running replica the optimizer changes nothing, so a reset is still to be undone.
       settled = running > 0 ? service : settled;
+      pause = RetryPause.NONE;
       return;
     }
     try {
-      docker.scale(service, order.count());
+      scale(service, order.count(), Moment.of(now));
     } catch (Failure e) {
-      report(new Change(order, before, before, now), running, Failure.explain(e));
+      record(new Change(order, before, before, now), running, Failure.explain(e));
       throw e;
     }
     log.info(service.name() + ": " + before + " -> " + order.count() + ": " + order.reason());
     settled = service.withReplicas(order.count());
     open.ifPresent(last -> report(last, running, "the count was changed again"));
     open = Optional.of(new Change(order, before, order.count(), now));
+  }
+
+  private void scale(Service service, int count, Moment now) {
+    if (!pause.isOver(now)) {
+      throw new Failure(refusal);
+    }
+    try {
+      docker.scale(service, count);
+      pause = RetryPause.NONE;
+    } catch (Failure e) {
+      pause = pause.after(now);
+      refusal = Failure.explain(e);
+      throw e;
+    }
   }
 
   /** Reports the outcome of the last change, as soon as it is known. */
@@ -152,6 +172,10 @@ public final class Scaler {
               + " replicas run: "
               + error);
     }
+    record(change, running, error);
+  }
+
+  private void record(Change change, int running, String error) {
     OptimizerClient.Outcome outcome =
         new OptimizerClient.Outcome(change.before(), change.asked(), running, error);
     try {

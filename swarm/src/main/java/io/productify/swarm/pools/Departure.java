@@ -1,6 +1,5 @@
 package io.productify.swarm.pools;
 
-import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Node;
 import java.util.Locale;
@@ -26,10 +25,8 @@ enum Departure {
     }
   }
 
-  /** Removes the note from each node that is back, so that a later drain by hand has none. */
-  static void forget(Docker docker, Cluster cluster) {
-    cluster.nodes().stream()
-        .filter(node -> !node.isDrained() && !node.label(LABEL).isEmpty())
-        .forEach(node -> docker.update(node, node.withLabel(LABEL, "").spec()));
+  /** Returns a node that is back without the note, so that a later drain by hand has none. */
+  static Node forgotten(Node node) {
+    return node.isDrained() || node.label(LABEL).isEmpty() ? node : node.withLabel(LABEL, "");
   }
 }

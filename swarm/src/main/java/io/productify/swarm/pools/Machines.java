@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -95,16 +96,16 @@ public record Machines(
    * Copies the pool of a new machine from its engine into a node label, which a worker cannot set
    * itself. A machine that is back loses the note of its departure.
    */
-  public void welcome(Cluster cluster) {
-    Departure.forget(docker, cluster);
-    for (Pool pool : pools.values()) {
-      for (Node node : pool.members(cluster)) {
-        if (node.label("pool").isEmpty()) {
-          docker.update(node, node.withLabel("pool", pool.name()).spec());
-          log.info("pool " + pool.name() + ": " + node.name() + " has joined");
-        }
-      }
+  public void welcome(Node node, Cluster cluster) {
+    Node back = Departure.forgotten(node);
+    Optional<Pool> joined =
+        Optional.ofNullable(pools.get(node.anyLabel("pool")))
+            .filter(pool -> node.label("pool").isEmpty() && pool.members(cluster).contains(node));
+    Node welcomed = joined.map(pool -> back.withLabel("pool", pool.name())).orElse(back);
+    if (!welcomed.equals(node)) {
+      docker.update(node, welcomed.spec());
     }
+    joined.ifPresent(pool -> log.info("pool " + pool.name() + ": " + node.name() + " has joined"));
   }
 
   /** Warns of each member whose replicas no cAdvisor measures. */

@@ -2,6 +2,7 @@ package io.productify.swarm.watch;
 
 import io.productify.client.Failure;
 import io.productify.client.Log;
+import io.productify.swarm.Time;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Node;
@@ -10,14 +11,12 @@ import io.productify.swarm.drain.Move;
 import io.productify.swarm.labels.Labels;
 import io.productify.swarm.metrics.Signals;
 import io.productify.swarm.pools.Machines;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 
 /**
@@ -30,7 +29,9 @@ public final class NodeReconciler {
   private final int deadCycles;
   private final Docker docker;
   private final Log log;
-  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final Time time;
+  private final Executor threads;
+  private final Attempts attempts;
   private final Set<String> running = ConcurrentHashMap.newKeySet();
   private final Map<String, Integer> cyclesDown = new HashMap<>();
   private Set<String> balancedOver = Set.of();
@@ -40,12 +41,15 @@ public final class NodeReconciler {
    *
    * @param deadCycles cycles in a row after which an ephemeral node that is down is removed
    */
-  public NodeReconciler(Machines machines, int deadCycles) {
+  public NodeReconciler(Machines machines, int deadCycles, Time time, Executor threads) {
+    this.time = time;
+    this.threads = threads;
     this.machines = machines;
 
     this.deadCycles = deadCycles;
     this.docker = machines.docker();
     this.log = machines.log();
+    this.attempts = new Attempts(time, log);
   }
 
   /** Starts the work that a cycle has found. */
@@ -55,21 +59,30 @@ public final class NodeReconciler {
         .distinct()
         .forEach(
             pool ->
-                start(
-                    "order for pool " + pool, () -> machines.order(pool, cluster, Instant.now())));
+                start("order for pool " + pool, () -> machines.order(pool, cluster, time.now())));
     start(
         "nodes",
         () -> {
-          machines.warnOfUnmeasured(cluster, measured, Instant.now());
-          machines.welcome(cluster);
+          machines.warnOfUnmeasured(cluster, measured, time.now());
+          for (Node node : cluster.nodes()) {
+            attempts.run("labels of node " + named(node), () -> machines.welcome(node, cluster));
+          }
           removeDead(cluster);
         });
     start(
         "moves",
         () -> {
-          machines.mover().recover(cluster);
+          for (Node node : cluster.nodes()) {
+            attempts.run(
+                "abandoned move of " + named(node), () -> machines.mover().recover(node, cluster));
+          }
           rebalance(cluster);
         });
+  }
+
+  /** A machine that has joined again leaves a dead node of the same name. */
+  private static String named(Node node) {
+    return node.name() + " (" + node.id() + ")";
   }
 
   private void start(String name, Runnable work) {
@@ -77,9 +90,7 @@ public final class NodeReconciler {
       threads.execute(
           () -> {
             try {
-              work.run();
-            } catch (RuntimeException e) {
-              log.warn(name, Failure.explain(e));
+              attempts.run(name, work);
             } finally {
               running.remove(name);
             }
@@ -101,14 +112,18 @@ public final class NodeReconciler {
     cyclesDown.keySet().retainAll(dead.stream().map(Node::id).toList());
     for (Node node : dead) {
       if (cyclesDown.merge(node.id(), 1, Integer::sum) >= deadCycles) {
-        docker.remove(node);
-        log.info(
-            node.name()
-                + ": removed, because it is ephemeral and was down for "
-                + deadCycles
-                + " cycles");
+        attempts.run("removal of " + named(node), () -> remove(node));
       }
     }
+  }
+
+  private void remove(Node node) {
+    docker.remove(node);
+    log.info(
+        node.name()
+            + ": removed, because it is ephemeral and was down for "
+            + deadCycles
+            + " cycles");
   }
 
   /**
@@ -127,10 +142,10 @@ public final class NodeReconciler {
       if (joined && new Labels(service).has("rebalance")) {
         try {
           Cluster current = docker.cluster();
-          Move.rebalance(current.requireService(service.id()), current, Instant.now())
+          Move.rebalance(current.requireService(service.id()), current, time.now())
               .ifPresent(
                   move -> machines.mover().run(move, current.requireNode(move.node()).name()));
-        } catch (Failure e) {
+        } catch (RuntimeException e) {
           log.info(service.name() + ": not rebalanced: " + Failure.explain(e));
         }
       }

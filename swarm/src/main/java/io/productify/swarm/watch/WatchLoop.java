@@ -24,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -115,7 +116,7 @@ public final class WatchLoop {
     Instant now = setup.time().now();
     List<Service> enabled =
         cluster.services().stream().filter(wanted).filter(this::isEnabled).toList();
-    watched.keySet().retainAll(enabled.stream().map(Service::id).collect(Collectors.toSet()));
+    forgetAllBut(enabled);
     List<CompletableFuture<Void>> begun = new ArrayList<>();
     for (Service service : enabled) {
       Watched one =
@@ -134,6 +135,17 @@ public final class WatchLoop {
         .completeOnTimeout(false, setup.interval().toMillis(), TimeUnit.MILLISECONDS)
         .join();
     return cluster;
+  }
+
+  private void forgetAllBut(List<Service> enabled) {
+    Set<String> ids = enabled.stream().map(Service::id).collect(Collectors.toSet());
+    watched.forEach(
+        (id, one) -> {
+          if (!ids.contains(id)) {
+            one.row.map(Row::service).ifPresent(log::forget);
+          }
+        });
+    watched.keySet().retainAll(ids);
   }
 
   /** Returns the labels of a service that the optimizer has refused, each with the cause. */

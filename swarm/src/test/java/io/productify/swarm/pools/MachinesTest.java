@@ -195,7 +195,7 @@ class MachinesTest {
     machines.reactivate("a");
     assertThat(swarm.node("a").isDrained()).isEqualTo(givenBack);
 
-    machines.welcome(swarm.state());
+    machines.welcome(swarm.node("a"), swarm.state());
     swarm.update(swarm.node("a"), swarm.node("a").withAvailability("drain").spec());
     assertThat(machines.reactivate("a")).isEqualTo("a keeps the availability drain");
   }

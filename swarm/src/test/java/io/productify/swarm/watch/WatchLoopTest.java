@@ -256,4 +256,39 @@ class WatchLoopTest {
     assertThat(lastRequest().text("overrides/max_wait")).isEqualTo("2m");
     assertThat(lastRequest().text("engine")).isEqualTo("milp");
   }
+
+  @Test
+  void aLastingConflictIsReportedOnceAndTriedEverMoreRarely() {
+    List<Integer> tries = new ArrayList<>();
+    swarm.beforeCall = call -> label("pool", "default");
+    optimizer.answers.put("/optimize", "{step_seconds:60,desired:[12],decision_id:d}");
+
+    for (int second = 0; second < 400; second += 20) {
+      int calls = swarm.calls();
+      loop.cycle();
+      if (swarm.calls() > calls + 1) {
+        tries.add(second);
+      }
+      swarm.sleep(Duration.ofSeconds(20));
+    }
+
+    assertThat(tries).containsExactly(0, 20, 40, 80, 160, 280);
+    assertThat(optimizer.lines).singleElement().asString().contains("out of sequence");
+    assertThat(loop.rows().get(0).why()).contains("out of sequence");
+    swarm.beforeCall = call -> {};
+    assertThat(cycle(12)).isEqualTo(12);
+    assertThat(optimizer.lines).last().isEqualTo("shop_web: in order again");
+  }
+
+  @Test
+  void aServiceThatIsNoLongerWatchedLeavesNoRowAndNoWarningBehind() {
+    cycle("<html>");
+    label("enable", "false");
+    cycle(10);
+    assertThat(loop.rows()).isEmpty();
+
+    label("enable", "true");
+    cycle("<html>");
+    assertThat(optimizer.lines).filteredOn(line -> line.contains("not scaled")).hasSize(2);
+  }
 }
