@@ -30,6 +30,9 @@ public final class NomadPolicies implements AutoCloseable {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
+  /** Each failure may take a whole timeout, so the rest of a namespace is then left out. */
+  private static final int MOST_FAILURES_IN_A_ROW = 3;
+
   private final Vertx vertx;
   private final NomadClient client;
   private final String region;
@@ -49,6 +52,14 @@ public final class NomadPolicies implements AutoCloseable {
       String strategy,
       Map<String, String> block) {}
 
+  /**
+   * The checks of a namespace.
+   *
+   * @param unread {@code JOB/GROUP} of each policy whose checks are missing
+   * @param cause why the first of these could not be read
+   */
+  public record Checks(List<Check> read, List<String> unread, String cause) {}
+
   public NomadPolicies(NomadAccess access, Optional<String> region) {
     this.vertx = Vertx.vertx();
     this.client = new NomadClient(vertx, access, FixedTimeout.ofSeconds(15));
@@ -63,34 +74,50 @@ public final class NomadPolicies implements AutoCloseable {
         .toList();
   }
 
-  public List<Check> checks(String namespace) {
+  /** Fails only if the list cannot be read. */
+  public Checks checks(String namespace) {
     List<Check> checks = new ArrayList<>();
+    List<String> unread = new ArrayList<>();
+    String cause = "";
+    int failuresInARow = 0;
     for (JsonNode stub : read("/v1/scaling/policies", namespace, "list-scaling-policies")) {
-      JsonNode policy =
-          read(
-              "/v1/scaling/policy/" + escaped(stub.path("ID").asText()),
-              namespace,
-              "read-scaling-policy");
-      for (JsonNode check : blocks(policy.at("/Policy/check")).values()) {
-        blocks(check.path("strategy"))
-            .forEach(
-                (strategy, block) ->
-                    checks.add(
-                        new Check(
-                            namespace,
-                            policy.at("/Target/Job").asText(),
-                            policy.at("/Target/Group").asText(),
-                            policy.path("Enabled").asBoolean(),
-                            check.path("query").asText(),
-                            strategy,
-                            block
-                                .propertyStream()
-                                .collect(
-                                    Collectors.toMap(
-                                        Map.Entry::getKey, key -> key.getValue().asText())))));
+      if (failuresInARow < MOST_FAILURES_IN_A_ROW) {
+        try {
+          checks.addAll(checksOf(stub.path("ID").asText(), namespace));
+          failuresInARow = 0;
+          continue;
+        } catch (IllegalArgumentException e) {
+          cause = unread.isEmpty() ? String.valueOf(e.getMessage()) : cause;
+          failuresInARow++;
+        }
       }
+      unread.add(stub.at("/Target/Job").asText() + "/" + stub.at("/Target/Group").asText());
     }
     checks.sort(Comparator.comparing(Check::job).thenComparing(Check::group));
+    return new Checks(checks, unread, cause);
+  }
+
+  private List<Check> checksOf(String id, String namespace) {
+    JsonNode policy = read("/v1/scaling/policy/" + escaped(id), namespace, "read-scaling-policy");
+    List<Check> checks = new ArrayList<>();
+    for (JsonNode check : blocks(policy.at("/Policy/check")).values()) {
+      blocks(check.path("strategy"))
+          .forEach(
+              (strategy, block) ->
+                  checks.add(
+                      new Check(
+                          namespace,
+                          policy.at("/Target/Job").asText(),
+                          policy.at("/Target/Group").asText(),
+                          policy.path("Enabled").asBoolean(),
+                          check.path("query").asText(),
+                          strategy,
+                          block
+                              .propertyStream()
+                              .collect(
+                                  Collectors.toMap(
+                                      Map.Entry::getKey, key -> key.getValue().asText())))));
+    }
     return checks;
   }
 

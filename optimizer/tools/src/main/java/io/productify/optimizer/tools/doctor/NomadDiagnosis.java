@@ -43,7 +43,13 @@ record NomadDiagnosis(
     try {
       Set<String> all = new TreeSet<>(nomad.namespaces());
       all.addAll(scraped.namespaces());
-      only.map(Set::of).orElse(all).forEach(namespace -> findings.addAll(ofNamespace(namespace)));
+      for (String namespace : only.map(Set::of).orElse(all)) {
+        try {
+          addNamespace(namespace, findings);
+        } catch (IllegalArgumentException e) {
+          findings.add(notChecked("namespace " + namespace, e));
+        }
+      }
       only.ifPresent(all::remove);
       if (only.isPresent() && !all.isEmpty()) {
         findings.add(
@@ -54,7 +60,7 @@ record NomadDiagnosis(
                     .formatted(String.join(", ", all))));
       }
     } catch (IllegalArgumentException e) {
-      findings.add(new Finding(State.NOTE, "Nomad", "is not checked; " + e.getMessage()));
+      findings.add(notChecked("Nomad", e));
     }
     return findings.isEmpty()
         ? List.of(
@@ -65,11 +71,14 @@ record NomadDiagnosis(
         : findings;
   }
 
-  private List<Finding> ofNamespace(String namespace) {
+  private static Finding notChecked(String subject, IllegalArgumentException cause) {
+    return new Finding(State.NOTE, subject, "is not checked; " + cause.getMessage());
+  }
+
+  private void addNamespace(String namespace, List<Finding> findings) {
     String subject = "namespace " + namespace;
     List<String> missing = nomad.missingCapabilities(namespace);
     List<String> required = missing.stream().filter(name -> !name.equals(READ_JOB)).toList();
-    List<Finding> findings = new ArrayList<>();
     if (!required.isEmpty()) {
       findings.add(
           new Finding(
@@ -85,14 +94,23 @@ record NomadDiagnosis(
               "the token lacks read-job, so the plugin infers deployments, and sees no drain"));
     }
     if (!missing.contains("list-scaling-policies") && !missing.contains("read-scaling-policy")) {
-      List<Check> ours =
-          nomad.checks(namespace).stream().filter(NomadDiagnosis::namesThePlugin).toList();
+      addChecks(subject, nomad.checks(namespace), findings);
+    }
+  }
+
+  private void addChecks(String subject, NomadPolicies.Checks checks, List<Finding> findings) {
+    List<Check> ours = checks.read().stream().filter(NomadDiagnosis::namesThePlugin).toList();
+    findings.add(
+        new Finding(State.OK, subject, "checks that name %s: %d".formatted(STRATEGY, ours.size())));
+    if (!checks.unread().isEmpty()) {
       findings.add(
           new Finding(
-              State.OK, subject, "checks that name %s: %d".formatted(STRATEGY, ours.size())));
-      ours.forEach(check -> findings.add(ofCheck(check)));
+              State.NOTE,
+              subject,
+              "policies that are not checked: %d, such as that of %s; %s"
+                  .formatted(checks.unread().size(), checks.unread().get(0), checks.cause())));
     }
-    return findings;
+    ours.forEach(check -> findings.add(ofCheck(check)));
   }
 
   /** An agent may know the plugin under another name. */
