@@ -53,6 +53,17 @@ record ProxyNames(String namespace, Links links) {
             object,
             "traefik:%s-(%2$s@kubernetes(crd)?|(http-|grpc-)?%2$s@kubernetesgateway)"
                 .formatted(own, port)),
+        // From 3.6.25 and 3.7.6 on, each backend of a Gateway's route is a service of its own.
+        name(
+            Counter.TRAEFIK_SERVICE,
+            object,
+            "traefik:(http|grpc)route-.+-%s-svc-%s-\\d+@kubernetesgateway".formatted(HASH, own)),
+        // With safeNaming, so is each of several backends of an IngressRoute.
+        name(
+            Counter.TRAEFIK_SERVICE,
+            object,
+            "traefik:.+_\\d+_%s_%s@kubernetescrd"
+                .formatted(Pattern.quote(namespace + "_" + service.name()), port)),
         name(
             Counter.TRAEFIK_SERVICE,
             object,
@@ -75,16 +86,7 @@ record ProxyNames(String namespace, Links links) {
     List<String> parts =
         List.of(route.kind().toLowerCase(Locale.ROOT), route.namespace(), route.name());
     return switch (route.kind()) {
-      case "IngressRoute" ->
-          Stream.of(
-                  name(
-                      Counter.TRAEFIK_ROUTER,
-                      object,
-                      "traefik:%s-%s@kubernetescrd"
-                          .formatted(
-                              Pattern.quote(normalized(route.namespace() + "-" + route.name())),
-                              HASH)))
-              .filter(any -> route.whole());
+      case "IngressRoute" -> ofIngressRoute(route, object, rule);
       case "HTTPRoute", "GRPCRoute" ->
           Stream.of(
                   name(
@@ -108,6 +110,19 @@ record ProxyNames(String namespace, Links links) {
               .filter(one -> route.whole() || one.counter != Counter.ENVOY_ROUTE);
       default -> Stream.empty();
     };
+  }
+
+  /** With safeNaming a rule has its index in place of a hash, and lb if it has one backend. */
+  private static Stream<Name> ofIngressRoute(Links.Route route, String object, String rule) {
+    String hashed =
+        "traefik:%s-%s@kubernetescrd"
+            .formatted(Pattern.quote(normalized(route.namespace() + "-" + route.name())), HASH);
+    String safe = "traefik:" + Pattern.quote(route.namespace() + "_" + route.name()) + "_" + rule;
+    return Stream.concat(
+        Stream.of(name(Counter.TRAEFIK_ROUTER, object, hashed)).filter(any -> route.whole()),
+        Stream.of(
+            name(Counter.TRAEFIK_SERVICE, object, safe + "_lb@kubernetescrd"),
+            name(Counter.TRAEFIK_ROUTER, object, safe + "_(lb|wrr)@kubernetescrd")));
   }
 
   private static Name name(Counter counter, String object, String regex) {

@@ -14,10 +14,14 @@ public record ServiceLoads(List<FoundLoad> all) {
    */
   public LoadChoice around(FoundLoad load) {
     List<FoundLoad> inside = load.isCountedByProxy() ? behind(load) : List.of(load);
-    Stream<FoundLoad> proxies =
+    List<FoundLoad> routes =
         all.stream()
             .filter(FoundLoad::isCountedByProxy)
             .filter(proxy -> proxy.equals(load) || isBefore(proxy, inside))
+            .toList();
+    Stream<FoundLoad> proxies =
+        routes.stream()
+            .filter(route -> !LoadNames.isBehindARouter(route, routes))
             .collect(
                 Collectors.toMap(
                     proxy -> List.of(proxy.load().source(), proxy.matchers()),

@@ -150,6 +150,11 @@ class WorkloadLoadTest {
   @CsvSource({
     "traefik:store@nomad, '', true",
     "traefik:prod-shop-80@kubernetes, '', true",
+    "traefik:httproute-prod-shop-gw-edge-main-ep-web-0-0123456789abcdef0123-wrr@kubernetesgateway, '', true",
+    "traefik:httproute-edge-all-gw-edge-main-ep-web-0-0123456789abcdef0123-svc-prod-shop-0@kubernetesgateway, '', true",
+    "traefik:httproute-prod-shop-gw-edge-main-ep-web-1-0123456789abcdef0123-svc-prod-api-0@kubernetesgateway, '', false",
+    "traefik:prod_shop_0_lb@kubernetescrd, '', true",
+    "traefik:edge_all_0_wrr_1_prod_shop_main@kubernetescrd, '', true",
     "nginx:shop-svc, prod, true",
     "nginx:shop, staging, false",
     "nginx:shop-admin, prod, false",
@@ -175,6 +180,16 @@ class WorkloadLoadTest {
     "traefik:prod-own-HASH@kubernetescrd, '', true",
     "traefik:httproute-edge-all-org-gw-edge-main-ep-web-2-HASH-wrr@kubernetesgateway, '', true",
     "traefik:httproute-edge-all-org-gw-edge-main-ep-web-1-HASH-wrr@kubernetesgateway, '', false",
+    "traefik:httproute-edge-all-org-gw-edge-main-ep-web-1-HASH-svc-prod-web-0@kubernetesgateway, '', true",
+    "traefik:grpcroute-prod-rpc-gw-edge-main-ep-web-0-HASH-svc-prod-web-1@kubernetesgateway, '', true",
+    "traefik:httproute-prod-front-gw-edge-main-ep-web-0-HASH-svc-prod-web-2-0@kubernetesgateway, '', false",
+    "traefik:httproute-prod-front-gw-edge-main-ep-web-0-HASH-svc-staging-web-0@kubernetesgateway, '', false",
+    "traefik:prod_own_0_lb@kubernetescrd, '', true",
+    "traefik:prod_own_0_wrr@kubernetescrd, '', true",
+    "traefik:prod_own_1_lb@kubernetescrd, '', false",
+    "traefik:prod_own-2_0_lb@kubernetescrd, '', false",
+    "traefik:edge_split.org_0_wrr_1_prod_web_80@kubernetescrd, '', true",
+    "traefik:edge_split.org_0_wrr_0_prod_api_80@kubernetescrd, '', false",
     "envoy-gateway:prod/front, '', true",
     "envoy-gateway:edge/all.org, '', false",
     "envoy:httproute/edge/all.org/rule/2, '', true",
@@ -187,6 +202,22 @@ class WorkloadLoadTest {
     String name = text.replace("HASH", "0123456789abcdef0123");
 
     assertThat(chosen(SHOP, LINKS, "", load(name, namespace, 5))).isEqualTo(belongs ? name : "cpu");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "httproute-prod-shop-gw-a-b-ep-web-0-HASH-wrr@kubernetesgateway, httproute-prod-shop-gw-a-b-ep-web-0-HASH-svc-prod-shop-0@kubernetesgateway",
+    "prod_shop_0_wrr@kubernetescrd, prod_shop_0_wrr_0_prod_shop_80@kubernetescrd"
+  })
+  void aRouterOfTraefikAndItsBackendDoNotAddUp(String router, String backend) {
+    List<FoundLoad> proxies =
+        Stream.of(router, backend)
+            .map(name -> load("traefik:" + name.replace("HASH", "0123456789abcdef0123"), "", 5))
+            .toList();
+    FoundLoad inside = load("micrometer:store", "prod", 5, POD);
+    ServiceLoads all = new ServiceLoads(List.of(inside, proxies.get(1), proxies.get(0)));
+
+    assertThat(all.around(inside).best()).contains(proxies.get(0));
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.fleet.FleetSource;
+import io.productify.optimizer.load.fleet.LoadNames;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.plan.engine.policy.NearestName;
@@ -117,7 +118,9 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
 
   /** The loads that one source has for a workload are different requests. */
   private static List<Match> summedBySource(List<Match> same) {
+    List<FoundLoad> loads = same.stream().map(Match::load).toList();
     return same.stream()
+        .filter(match -> !LoadNames.isBehindARouter(match.load(), loads))
         .collect(
             Collectors.toMap(
                 match ->

@@ -50,6 +50,8 @@ class WorkloadMatcherTest {
     "kong:prod.shop.8080, '', deployment/prod/shop",
     "traefik:prod-shop-web-80@kubernetes, '', deployment/prod/shop-web",
     "traefik:prod-shop-0123456789abcdef0123@kubernetescrd, '', deployment/prod/shop",
+    "traefik:httproute-edge-all-gw-edge-main-ep-web-0-0123456789abcdef0123-svc-prod-shop-0@kubernetesgateway, '', deployment/prod/shop",
+    "traefik:prod_shop_0_lb@kubernetescrd, '', deployment/prod/shop",
     "traefik:prod-shop-admin-80@kubernetes, '', ''",
     "traefik:shop@nomad, '', nomad/default/shop/front",
     "envoy:shop-front, '', nomad/default/shop/front",

@@ -157,6 +157,17 @@ class WorkloadRowsTest {
   }
 
   @Test
+  void aRouterOfTraefikAndItsBackendAreOneLoad() {
+    String route = "traefik:httproute-prod-api-gw-prod-main-ep-web-0-0123456789abcdef0123-";
+    FoundLoad router = load(route + "wrr@kubernetesgateway", false);
+    FoundLoad backend = load(route + "svc-prod-api-0@kubernetesgateway", false);
+
+    Written fleet = new Written(List.of("api"), Map.of(router, "api", backend, "api"), rate -> 0.1);
+
+    assertThat(row(rows(fleet), "prod/api").load()).endsWith(router.load().text());
+  }
+
+  @Test
   void cpuGivesALikelySavingUnlessResponsesSlowDownAtThePeaks() {
     Planned idle = Objects.requireNonNull(api(rate -> 0.1).planned());
     Planned pooled =
