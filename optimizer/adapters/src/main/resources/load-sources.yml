@@ -179,7 +179,8 @@ linkerd:
   sees: [waiting, refusals]
   per_replica: true
   conventions:
-    - name_labels: [deployment, statefulset]
+    - &linkerd
+      name_labels: [deployment, statefulset]
       matchers: direction=inbound,target_port!=4191,route_name!=probe
       scope_labels: [namespace]
       requests: response_total
@@ -191,12 +192,17 @@ linkerd:
       blind_spots: HTTP requests whose client gave up are load, but are not counted as bad
       histogram: response_latency_ms
       unit: milliseconds
+    # The pods of an Argo Rollout have only their ReplicaSet, which ends with the hash of its template.
+    - <<: *linkerd
+      name_labels: [replicaset]
+      name_pattern: NAME-[bcdfghjklmnpqrstvwxz2456789]{1,10}
 
 micrometer:
   sees: []
   per_replica: true
   conventions:
-    - <<: *status
+    - &micrometer
+      <<: *status
       name_labels: &application [application, app, service, job]
       scope_labels: [namespace]
       requests: http_server_requests_seconds_count
@@ -205,6 +211,12 @@ micrometer:
       blind_spots: &inside requests whose client gave up count as answered, unless the server notices that
       histogram: http_server_requests_seconds
       pool_size: [tomcat_threads_config_max_threads, jetty_threads_config_max]
+    # Its registry for OTLP counts in milliseconds.
+    - <<: *micrometer
+      name_labels: [application, app, service, job, service_name]
+      requests: http_server_requests_milliseconds_count
+      histogram: http_server_requests_milliseconds
+      unit: milliseconds
 
 otel:
   sees: []
@@ -327,8 +339,9 @@ grpc:
     - name_labels: *service
       requests: rpc_server_call_duration_seconds_count
       errors: '{error_type!~"|UNIMPLEMENTED"}'
-      refused: '{rpc_response_status_code="RESOURCE_EXHAUSTED"}'
-      abandoned: '{rpc_response_status_code="CANCELLED"}'
+      # The label loses "response" after 1.44.
+      refused: ['{rpc_response_status_code="RESOURCE_EXHAUSTED"}', '{rpc_status_code="RESOURCE_EXHAUSTED"}']
+      abandoned: ['{rpc_response_status_code="CANCELLED"}', '{rpc_status_code="CANCELLED"}']
       histogram: rpc_server_call_duration_seconds
     - &rpc
       name_labels: *service

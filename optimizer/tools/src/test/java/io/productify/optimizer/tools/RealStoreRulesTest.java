@@ -396,6 +396,7 @@ class RealStoreRulesTest {
                   .pattern()
                   .replace("(?:http|grpc)", "http")
                   .replace(".+", "0")
+                  .replaceAll("\\[(\\w)\\w*]\\{1,10}", "$1")
                   .replace("NAME", name);
           String fixed =
               convention.presence().matchers().stream()

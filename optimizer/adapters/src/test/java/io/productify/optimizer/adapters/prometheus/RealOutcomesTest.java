@@ -90,7 +90,10 @@ traefik_router_requests_total{service=web,protocol=grpc-web,code=%s} 2 14 8 1
 nginx_ingress_controller_requests{service=all,status=%s} 200 504 429 499
 istio_requests_total{destination_workload=all,reporter=destination,response_code=%s} 200 503 429 0
 grpc_server_handled_total{job=all,grpc_code=%s} OK Internal ResourceExhausted Canceled
+rpc_server_call_duration_seconds_count{job=response,rpc_response_status_code=%s} OK INTERNAL,error_type=INTERNAL RESOURCE_EXHAUSTED CANCELLED
+rpc_server_call_duration_seconds_count{job=renamed,rpc_status_code=%s} OK INTERNAL,error_type=INTERNAL RESOURCE_EXHAUSTED CANCELLED
 http_server_requests_seconds_count{job=all,status=%s} 200 500 429 RESET
+http_server_requests_milliseconds_count{job=pushed,status=%s} 200 500 429 499
 envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503 429
 """
         .lines()
@@ -272,7 +275,10 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
     "nginx:all, 0",
     "istio:all, 5",
     "grpc:all, 0",
+    "grpc:response, 0",
+    "grpc:renamed, 0",
     "micrometer:all, 0",
+    "micrometer:pushed, 0",
     "envoy:all, 0"
   })
   void eachRequestHasOneEndAndRefusalsAreLoadUnlessTheyAreJudged(String load, double atCallers) {

@@ -78,11 +78,13 @@ class RealSourcesTest {
           "istio:meshed",
           "istio:ambient",
           "linkerd:linked",
+          "linkerd:rolled",
           "micrometer:collected",
           "micrometer:spring",
           "micrometer:quarkus",
           "micrometer:native",
           "micrometer:converting",
+          "micrometer:pushed",
           "otel:team/translated",
           "otel:old",
           "spanmetrics:connector",
@@ -271,6 +273,9 @@ kong_http_requests_total kong_upstream_latency_ms 1000 service=kong-proxy,export
 istio_requests_total istio_request_duration_milliseconds 1000 destination_workload=ambient,reporter=waypoint response_code=200 response_code=503
 response_total response_latency_ms 1000 deployment=linked,direction=inbound classification=success classification=failure
 response_total response_latency_ms 1000 deployment=linked,direction=inbound target_port=4191 route_name=probe
+response_total response_latency_ms 1000 direction=inbound replicaset=rolled-7d9f8b6c5d,classification=success replicaset=rolled-5c4bfd98f,classification=failure
+response_total response_latency_ms 1000 direction=inbound,replicaset=rolled-api-7d9f8b6c5d classification=success classification=failure
+- http_server_requests_milliseconds 1000 job=pushed status=200 status=500,outcome=SERVER_ERROR
 - http_server_requests_seconds 1 job=collector,service=collector,exported_job=collected status=200 status=500
 traces_span_metrics_calls_total traces_span_metrics_duration_milliseconds 1000 service_name=connector,span_kind=SPAN_KIND_SERVER status_code=STATUS_CODE_UNSET status_code=STATUS_CODE_ERROR
 traces_span_metrics_calls_total traces_span_metrics_duration_seconds 1 service_name=seconds,span_kind=SPAN_KIND_SERVER status_code=STATUS_CODE_UNSET status_code=STATUS_CODE_ERROR
