@@ -380,7 +380,7 @@ final class CpuSeries {
           "looked for the service %s: let Prometheus scrape cAdvisor, as swarmctl.yml does"
               .formatted(PromQl.quoted(first.group()));
       case NOMAD ->
-          "looked for the group %s of the job %s: let Prometheus scrape the Nomad clients, with publish_allocation_metrics = true"
+          "looked for the group %s of the job %s: let Prometheus scrape the Nomad clients, with publish_allocation_metrics = true; if the job has a name beside its ID, set job to that name"
               .formatted(PromQl.quoted(first.group()), PromQl.quoted(first.identity().job()));
     };
   }

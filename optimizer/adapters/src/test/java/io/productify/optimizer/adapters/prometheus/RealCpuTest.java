@@ -412,4 +412,15 @@ class RealCpuTest {
       assertThat(queries).filteredOn(query -> query.contains("replica use")).hasSize(1);
     }
   }
+
+  /** Nomad labels its series with the name of a job, and the plugin knows only its ID. */
+  @Test
+  void aNomadJobWithoutSeriesIsToldToGiveItsName() {
+    MetricsQuery query =
+        new MetricsQuery(
+            target(Orchestrator.NOMAD, "id-of-shop"), 2, NOW, MetricsSource.Size.REPORTED, false);
+
+    assertThat(source().read(query).toCompletableFuture().join().search().orElseThrow().remedy())
+        .contains("\"id-of-shop\"", "set job to that name");
+  }
 }

@@ -87,7 +87,8 @@ public enum Cause {
       "On Kubernetes a [rollout](safety-rules.md#floors) gets a quarter more replicas than its load needs."),
   MEMORY(
       "fewer might use over 90 %% of their memory",
-      "", "A higher memory limit would [allow fewer](safety-rules.md#replicas-that-die)."),
+      "",
+      "A higher memory limit would [allow fewer](safety-rules.md#replicas-that-die). On Nomad, replace `memory_max = -1` by a number."),
   DROPPED_ITEMS(
       "with fewer, the broker might drop items",
       "",
@@ -158,7 +159,7 @@ public enum Cause {
   DEATH(
       "with fewer, a replica died or was restarted",
       "Check its memory and its log",
-      "The count stays above the one at which [a replica died](safety-rules.md#replicas-that-die)."),
+      "The count stays above the one at which [a replica died](safety-rules.md#replicas-that-die). On Nomad, a restart by a `template` counts too."),
   MAXIMUM(
       "that is the maximum, and the load needs %s",
       "Raise it", "Requests may not suffer yet, but the headroom is gone.", "14"),
