@@ -2,6 +2,7 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"log"
@@ -41,6 +42,9 @@ func stopWithARequest(server *http.Server, port net.Listener) {
 func main() {
 	if os.Getenv("BROKEN") != "" {
 		log.Fatal("this version does not start")
+	}
+	for held := [][]byte{}; os.Getenv("GREEDY") != ""; {
+		held = append(held, bytes.Repeat([]byte{1}, 1<<20))
 	}
 	port, err := net.Listen("tcp", ":80")
 	if err != nil {

@@ -239,6 +239,38 @@ class AdviceTest {
     swarm.docker("service rm reserved unreserved");
   }
 
+  /** The task lives on, so Swarm shows nothing of it. */
+  @Test
+  void cadvisorCountsAProcessThatIsKilledForItsMemory() {
+    swarm.create("greedy", "--limit-memory 64M --constraint node.role==manager");
+    swarm.awaitRunning("greedy", 1);
+    String container = swarm.docker("ps -q -f name=greedy");
+    awaitOomKills(0);
+
+    swarm.docker("exec -d -e GREEDY=1 " + container + " /shop");
+
+    awaitOomKills(1);
+    assertThat(swarm.docker("ps -q -f name=greedy")).isEqualTo(container);
+    swarm.docker("service rm greedy");
+  }
+
+  private static void awaitOomKills(int count) {
+    Pattern series =
+        Pattern.compile(
+            "(?m)^container_oom_events_total\\{.*_swarm_service_name=\"greedy\".*_swarm_task_id=\"\\w+\".*} "
+                + count
+                + "\\b");
+    Await.until(
+        count + " kills",
+        () -> {
+          try {
+            return series.matcher(Http.get(swarm.cadvisors(1))).find();
+          } catch (IOException notStartedYet) {
+            return false;
+          }
+        });
+  }
+
   /** After a late scrape there is no rate for a moment, and then no advice. */
   private static String awaitAdvice(String load) {
     StringBuilder printed = new StringBuilder();
