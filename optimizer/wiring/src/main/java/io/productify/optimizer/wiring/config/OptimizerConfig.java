@@ -89,7 +89,10 @@ public interface OptimizerConfig {
   @WithDefault("true")
   boolean surgeGuard();
 
-  /** Largest number of applications whose last values, forecasts and gauges are kept. Below it, a new application replaces the forecasts and gauges of one that has not asked for about a day. */
+  /**
+   * Largest number of applications whose last values, forecasts and gauges are kept. Below it, a
+   * new application replaces the forecasts and gauges of one that has not asked for about a day.
+   */
   @WithDefault("10000")
   int servingCapacity();
 
