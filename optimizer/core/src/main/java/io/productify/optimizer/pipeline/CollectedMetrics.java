@@ -3,6 +3,7 @@ package io.productify.optimizer.pipeline;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.learning.Learned;
 import io.productify.optimizer.plan.learning.Lesson;
 import io.productify.optimizer.plan.request.Assist;
 import io.productify.optimizer.plan.request.PlanningContext;
@@ -39,9 +40,18 @@ record CollectedMetrics(
         : context;
   }
 
-  /** Returns the context of a plan, which allows for slow starts. */
+  /**
+   * Returns the context of a plan, which allows for slow starts. A count that was doubled for a
+   * full resource may be halved in one step, because the ramp's steps come faster than any new
+   * measurement.
+   */
   PlanningContext learned(PlanningContext context) {
-    return learned(context, context.leadSeconds(state.learned().startup()));
+    Learned known = state.learned();
+    boolean doubled =
+        known.cpu().saturation().test().isOpen()
+            || known.demands().wereFullLately(context.now().getEpochSecond());
+    PlanningContext timed = learned(context, context.leadSeconds(known.startup()));
+    return doubled ? timed.removingAtOnce(context.request().counts().current() / 2) : timed;
   }
 
   /**

@@ -9,11 +9,14 @@ import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays the table of the scale-up test, and the cases in which more replicas do not end a harm. */
 class ScaleUpCasesTest {
@@ -85,6 +88,25 @@ class ScaleUpCasesTest {
     }
 
     assertThat(highest / (double) usual).as("%s", incident).isBetween(least, most);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theSpareReplicasOfATestGoInOneStepUnlessTheRampIsSet(boolean rampIsSet) {
+    Scenario scenario = Load.POOL.scenario().load(second -> 120);
+    Run run = (rampIsSet ? scenario.policy(Parameter.MAX_SCALE_DOWN, 2) : scenario).start();
+    run.play("15m");
+
+    Timeline surge = run.play("15m", Fault.SURGE.of(1.5));
+
+    List<Integer> counts = surge.counts();
+    int largestFall =
+        IntStream.range(1, counts.size())
+            .map(i -> counts.get(i - 1) - counts.get(i))
+            .max()
+            .orElse(0);
+    assertThat(largestFall > 4).as("%s", surge).isEqualTo(!rampIsSet);
+    assertThat(counts.get(counts.size() - 1)).isLessThan(Collections.max(counts));
   }
 
   @Test

@@ -48,6 +48,11 @@ public record LearnedDemands(List<DemandEstimate> all) {
                         && Math.abs(epochSecond - each.fullEpochSecond()) < MISSING_SECONDS));
   }
 
+  /** Tells whether a resource was full so lately that the count may still be a doubled one. */
+  public boolean wereFullLately(long epochSecond) {
+    return Math.abs(epochSecond - fullEpochSecond()) < MISSING_SECONDS;
+  }
+
   /** Returns when a resource was last full; 0 if none has been. */
   public long fullEpochSecond() {
     return all.stream().mapToLong(DemandEstimate::fullEpochSecond).max().orElse(0);

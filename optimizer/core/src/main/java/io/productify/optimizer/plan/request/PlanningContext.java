@@ -46,6 +46,14 @@ public record PlanningContext(
     return new Intervals.Now(now().getEpochSecond(), horizon.answerSteps() * horizon.stepSeconds());
   }
 
+  /**
+   * Returns this context with a ramp that can remove some replicas in one step, unless it is set.
+   */
+  public PlanningContext removingAtOnce(int replicas) {
+    return new PlanningContext(
+        request, stamp, engine, route, parameters.removingAtOnce(replicas), horizon, timer);
+  }
+
   /** Returns this context with a learned startup time, unless the policy gives one. */
   public PlanningContext withLearnedStartup(int seconds) {
     int step = horizon.stepSeconds();

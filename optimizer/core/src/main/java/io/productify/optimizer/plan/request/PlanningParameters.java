@@ -146,6 +146,13 @@ public final class PlanningParameters {
     return rounded;
   }
 
+  /** Returns these parameters with a default ramp that removes at least some replicas in a step. */
+  PlanningParameters removingAtOnce(int replicas) {
+    PlanningParameters steeper = new PlanningParameters(this);
+    steeper.raiseDefault(Parameter.MAX_SCALE_DOWN, replicas);
+    return steeper;
+  }
+
   private void raiseDefault(Parameter parameter, int value) {
     if (isDefault(parameter) && value > whole(parameter)) {
       put(parameter, value, Origin.DEFAULT);
