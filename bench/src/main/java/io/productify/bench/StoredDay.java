@@ -81,9 +81,7 @@ public final class StoredDay {
           if (!day.get(before).desired().get(0).equals(decision.desired().get(0))) {
             changes.add(decision.stamp().decisionId());
           }
-          while (writer.depth() >= QUEUE) {
-            LockSupport.parkNanos(1_000_000);
-          }
+          awaitFewerThan(QUEUE, writer);
           writer.add(decision);
         }
         if ((step + 1) % (STEPS / 24) == 0) {
@@ -92,6 +90,8 @@ public final class StoredDay {
               (step + 1) / (STEPS / 24), writer.status().size().orElseThrow().bytes() / 1_000_000);
         }
       }
+      // A writer that is stopping deletes nothing.
+      awaitFewerThan(1, writer);
     }
     SqlDecisionLog log = new SqlDecisionLog(database);
     WriterStatus status = writer.status();
@@ -110,6 +110,12 @@ public final class StoredDay {
         status.written()
             - status.evicted(WriterStatus.Eviction.UNCHANGED)
             - status.evicted(WriterStatus.Eviction.OLDEST));
+  }
+
+  private static void awaitFewerThan(int rows, LogWriter writer) {
+    while (writer.depth() >= rows) {
+      LockSupport.parkNanos(1_000_000);
+    }
   }
 
   /** Returns the decisions of a shop's day after a week of history. */

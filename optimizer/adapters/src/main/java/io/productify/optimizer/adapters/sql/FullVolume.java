@@ -57,7 +57,7 @@ final class FullVolume {
   }
 
   private static void rebuild(Database database) throws SQLException, IOException {
-    Path file = database.file();
+    Path file = database.file().toRealPath();
     Path copy = Files.createTempFile("productify-decisions-", ".db");
     try (Connection connection =
         new Database("jdbc:sqlite:" + copy, Optional.empty()).openForWriting()) {
@@ -68,6 +68,7 @@ final class FullVolume {
         Files.deleteIfExists(Path.of(file + suffix));
       }
     } catch (SQLException e) {
+      // Once the old file is gone, the copy is complete and is all that is left.
       if (Files.exists(file)) {
         Files.delete(copy);
         throw new SQLException(

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -66,7 +67,8 @@ class SegmentsTest {
   void anAnonymousSettingIsStillLegal(String key, String value, String anonymous) {
     Frame frame =
         TreeReader.read(
-            Lines.read(Lines.uncompressed(stored.get(0))).get(Lines.FRAME), Frame.class);
+            Objects.requireNonNull(Lines.read(Lines.uncompressed(stored.get(0))).get(Lines.FRAME)),
+            Frame.class);
 
     assertThat(new Pseudonyms(List.of()).of("Options.policy." + key, value, frame))
         .isEqualTo(anonymous);
