@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -55,13 +55,13 @@ public final class StoredDay {
     Database database = new Database("jdbc:sqlite:" + arguments[0], Optional.empty());
     Retention retention =
         new Retention(Duration.ofDays(7), Duration.ofDays(400), OptionalInt.of(megabytes), 0);
-    AtomicReference<Instant> now = new AtomicReference<>(Instant.ofEpochSecond(Scenario.ORIGIN));
+    AtomicLong millis = new AtomicLong(1000 * Scenario.ORIGIN);
     List<String> changes = new ArrayList<>();
     LogWriter writer =
         new LogWriter(
             database,
             new LogWriter.Settings(QUEUE, retention, FLEET, Duration.ofMinutes(1)),
-            now::get,
+            () -> Instant.ofEpochMilli(millis.get()),
             System::nanoTime);
     try (writer) {
       writer.start(fact -> {});
@@ -69,14 +69,9 @@ public final class StoredDay {
         for (int number = 0; number < applications; number++) {
           List<DecisionSummary> day = days.get(number % days.size());
           int own = step * day.size() / STEPS;
-          now.set(
-              Instant.ofEpochMilli(
-                  1000 * Scenario.ORIGIN
-                      + 1000L
-                          * STEP_SECONDS
-                          * (step * (long) applications + number)
-                          / applications));
-          DecisionSummary decision = copy(day.get(own), number, now.get());
+          long plans = (long) step * applications + number;
+          millis.set(1000 * Scenario.ORIGIN + 1000L * STEP_SECONDS * plans / applications);
+          DecisionSummary decision = copy(day.get(own), number, Instant.ofEpochMilli(millis.get()));
           int before = Math.max(0, step - 1) * day.size() / STEPS;
           if (!day.get(before).desired().get(0).equals(decision.desired().get(0))) {
             changes.add(decision.stamp().decisionId());
