@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.OptionalInt;
 
 /**
- * How long the store keeps its rows, and how large it may get.
+ * The age limits and size limits of the store.
  *
  * @param decisions age at which decisions and the frames of recordings are deleted
  * @param state time without a request after which the state of an application is deleted

@@ -37,7 +37,7 @@ final class UnchangedDecisions {
    */
   private record Previous(List<@Nullable Object> result, int current, long keptMillis) {}
 
-  /** What a step of the pass has done. */
+  /** The numbers of rows that a step has read and deleted. */
   record Step(int read, int deleted) {}
 
   private final Map<List<String>, Previous> previous;

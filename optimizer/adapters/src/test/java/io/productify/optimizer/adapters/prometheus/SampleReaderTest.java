@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is read of samples, and when. {@code RealBatchesTest} compares their answers. */
+/** The selectors and times of sample reads. {@code RealBatchesTest} compares their answers. */
 class SampleReaderTest {
 
   private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
