@@ -124,20 +124,8 @@ public final class DecisionLogBench {
 
   private static DecisionSummary stamped(DecisionSummary made, int i) {
     Instant now = Instant.ofEpochMilli(System.currentTimeMillis());
-    String id = String.format(Locale.ROOT, "%012x-%016x", now.toEpochMilli(), (long) i);
-    return new DecisionSummary(
-        new DecisionStamp(id, now),
-        ScalingTarget.of("web", "app" + i % APPLICATIONS, "server"),
-        made.check(),
-        made.counts(),
-        made.askedBefore(),
-        made.method(),
-        made.answer(),
-        made.load(),
-        made.triggers(),
-        made.reason(),
-        made.error(),
-        made.shadows());
+    return DecisionCopy.of(
+        made, ScalingTarget.of("web", "app" + i % APPLICATIONS, "server"), now, i);
   }
 
   private static DecisionSummary[] entries() {

@@ -8,7 +8,6 @@ import io.productify.optimizer.adapters.sql.WriterStatus;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.DecisionSummary;
-import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.simulation.Run;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.service.NoiseProfile;
@@ -137,8 +136,8 @@ public final class StoredDay {
   }
 
   private static DecisionSummary copy(DecisionSummary made, int number, Instant at) {
-    return new DecisionSummary(
-        new DecisionStamp(String.format(Locale.ROOT, "%012x-%016x", at.toEpochMilli(), number), at),
+    return DecisionCopy.of(
+        made,
         ScalingTarget.of(
             "production",
             new Identity(
@@ -148,15 +147,7 @@ public final class StoredDay {
                 made.target().identity().load(),
                 List.of()),
             "server"),
-        made.check(),
-        made.counts(),
-        made.askedBefore(),
-        made.method(),
-        made.answer(),
-        made.load(),
-        made.triggers(),
-        made.reason(),
-        made.error(),
-        made.shadows());
+        at,
+        number);
   }
 }

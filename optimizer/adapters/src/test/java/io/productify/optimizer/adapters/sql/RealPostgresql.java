@@ -3,6 +3,7 @@ package io.productify.optimizer.adapters.sql;
 import io.productify.optimizer.testing.Await;
 import io.productify.optimizer.testing.FreePorts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,7 +26,19 @@ final class RealPostgresql {
   private final int port = FreePorts.next();
   private final Path folder;
 
-  RealPostgresql() throws IOException, InterruptedException {
+  /** Starts a server, which its test must close. */
+  static RealPostgresql started() {
+    try {
+      return new RealPostgresql();
+    } catch (IOException e) {
+      throw new UncheckedIOException("PostgreSQL does not start", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException("interrupted while PostgreSQL started", e);
+    }
+  }
+
+  private RealPostgresql() throws IOException, InterruptedException {
     // JUnit's temporary folder is closed to other users.
     folder = Files.createTempDirectory("decision-log-postgresql");
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));

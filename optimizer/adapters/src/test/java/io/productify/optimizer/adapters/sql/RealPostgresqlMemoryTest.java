@@ -9,7 +9,6 @@ import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.testing.Await;
 import io.productify.optimizer.testing.PlayedTimers;
 import io.productify.optimizer.view.decisions.Decisions;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.time.Duration;
@@ -19,8 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -28,17 +26,7 @@ import org.junit.jupiter.api.Test;
 @Tag("real-postgresql")
 class RealPostgresqlMemoryTest {
 
-  private static RealPostgresql postgresql;
-
-  @BeforeAll
-  static void start() throws IOException, InterruptedException {
-    postgresql = new RealPostgresql();
-  }
-
-  @AfterAll
-  static void stop() throws IOException, InterruptedException {
-    postgresql.close();
-  }
+  @AutoClose private static final RealPostgresql postgresql = RealPostgresql.started();
 
   /** The parts of one optimizer that use the store. */
   private static final class Instance implements AutoCloseable {

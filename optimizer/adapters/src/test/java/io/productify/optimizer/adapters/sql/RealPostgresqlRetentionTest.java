@@ -1,29 +1,17 @@
 package io.productify.optimizer.adapters.sql;
 
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.OptionalInt;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 
 /** The limits of the store in a real PostgreSQL. */
 @Tag("real-postgresql")
 class RealPostgresqlRetentionTest extends RetentionContract {
 
-  private static RealPostgresql postgresql;
-
-  @BeforeAll
-  static void start() throws IOException, InterruptedException {
-    postgresql = new RealPostgresql();
-  }
-
-  @AfterAll
-  static void stop() throws IOException, InterruptedException {
-    postgresql.close();
-  }
+  @AutoClose private static final RealPostgresql postgresql = RealPostgresql.started();
 
   @Override
   Database database() {

@@ -7,7 +7,6 @@ import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.testing.Await;
 import io.productify.optimizer.view.decisions.Decisions;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -16,8 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,17 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("real-postgresql")
 class RealPostgresqlWriterTest {
 
-  private static RealPostgresql postgresql;
-
-  @BeforeAll
-  static void start() throws IOException, InterruptedException {
-    postgresql = new RealPostgresql();
-  }
-
-  @AfterAll
-  static void stop() throws IOException, InterruptedException {
-    postgresql.close();
-  }
+  @AutoClose private static final RealPostgresql postgresql = RealPostgresql.started();
 
   @BeforeEach
   void empty() throws SQLException {
@@ -106,20 +94,7 @@ class RealPostgresqlWriterTest {
   }
 
   private static DecisionSummary withReason(String reason) {
-    DecisionSummary decision = Decisions.planned(1, 5);
-    return new DecisionSummary(
-        decision.stamp(),
-        decision.target(),
-        decision.check(),
-        decision.counts(),
-        decision.askedBefore(),
-        decision.method(),
-        decision.answer(),
-        decision.load(),
-        decision.triggers(),
-        reason,
-        decision.error(),
-        List.of());
+    return Decisions.withReason(reason, Decisions.planned(1, 5));
   }
 
   @Test

@@ -8,7 +8,6 @@ import io.productify.optimizer.adapters.sql.WriterStatus.Eviction;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.DecisionSummary;
-import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.view.decisions.Decisions;
 import java.sql.Connection;
@@ -121,9 +120,9 @@ abstract class RetentionContract {
             Decisions.planned(0, 5),
             Decisions.of(1, blog, 9),
             Decisions.planned(2, 5),
-            running(5, Decisions.planned(3, 5)),
-            running(8, Decisions.planned(4, 5)),
-            running(8, Decisions.planned(5, 5)),
+            Decisions.running(5, Decisions.planned(3, 5)),
+            Decisions.running(8, Decisions.planned(4, 5)),
+            Decisions.running(8, Decisions.planned(5, 5)),
             Decisions.failed(6),
             Decisions.failed(7),
             Decisions.planned(8, 5),
@@ -143,22 +142,6 @@ abstract class RetentionContract {
 
       assertThat(keptSeconds()).containsExactly(0, 1, 4, 6, 8, 9, HOUR + 9);
     }
-  }
-
-  private static DecisionSummary running(int current, DecisionSummary made) {
-    return new DecisionSummary(
-        made.stamp(),
-        made.target(),
-        made.check(),
-        new PlanRequest.Counts(current, 0, made.counts().limits()),
-        made.askedBefore(),
-        made.method(),
-        made.answer(),
-        made.load(),
-        made.triggers(),
-        made.reason(),
-        made.error(),
-        made.shadows());
   }
 
   @Test

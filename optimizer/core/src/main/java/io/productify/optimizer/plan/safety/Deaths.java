@@ -88,6 +88,11 @@ public record Deaths(
         seen, ordered, survived, diedEpochSecond, count, limit, suspicion, otherCause);
   }
 
+  private Deaths observed(List<Count> counts, Count lowestOrder, double survivedRate) {
+    return new Deaths(
+        counts, lowestOrder, survivedRate, diedEpochSecond, restored, cap, suspected, unrelated);
+  }
+
   private Deaths counted(Snapshot now) {
     long at = now.epochSecond;
     List<Count> recent =
@@ -95,16 +100,7 @@ public record Deaths(
             .filter(count -> count.epochSecond() <= at && at - count.epochSecond() <= WATCH_SECONDS)
             .toList();
     Count newest = new Count(now.running, now.load, at);
-    Deaths next =
-        new Deaths(
-            appended(recent, newest),
-            ordered,
-            survived,
-            diedEpochSecond,
-            restored,
-            cap,
-            suspected,
-            unrelated);
+    Deaths next = observed(appended(recent, newest), ordered, survived);
     if (recent.isEmpty() || now.excused) {
       return next;
     }
@@ -120,15 +116,7 @@ public record Deaths(
     boolean watched =
         recent.size() < seen.size() && recent.size() > 1 && !isRecent(diedEpochSecond, at);
     double lasting = watched ? recent.stream().mapToDouble(Deaths::rate).min().orElse(0) : 0;
-    return new Deaths(
-        next.seen,
-        ordered,
-        Math.max(survived, lasting),
-        diedEpochSecond,
-        restored,
-        cap,
-        suspected,
-        unrelated);
+    return observed(next.seen, ordered, Math.max(survived, lasting));
   }
 
   private Deaths ofAnotherCause(long at) {
@@ -205,17 +193,7 @@ public record Deaths(
     boolean open =
         ordered.replicas() < replicas
             && Math.abs(epochSecond - ordered.epochSecond()) < ORDER_SECONDS;
-    return open
-        ? this
-        : new Deaths(
-            seen,
-            new Count(replicas, 1, epochSecond),
-            survived,
-            diedEpochSecond,
-            restored,
-            cap,
-            suspected,
-            unrelated);
+    return open ? this : observed(seen, new Count(replicas, 1, epochSecond), survived);
   }
 
   /** Returns the fewest replicas at a load; 0 if the plan decides. */

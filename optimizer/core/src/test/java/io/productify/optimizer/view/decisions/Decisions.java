@@ -98,6 +98,32 @@ public final class Decisions {
         List.of());
   }
 
+  /** Returns a decision that was made for another count of running replicas. */
+  public static DecisionSummary running(int current, DecisionSummary made) {
+    return changed(made, new PlanRequest.Counts(current, 0, made.counts().limits()), made.reason());
+  }
+
+  public static DecisionSummary withReason(String reason, DecisionSummary made) {
+    return changed(made, made.counts(), reason);
+  }
+
+  private static DecisionSummary changed(
+      DecisionSummary made, PlanRequest.Counts counts, String reason) {
+    return new DecisionSummary(
+        made.stamp(),
+        made.target(),
+        made.check(),
+        counts,
+        made.askedBefore(),
+        made.method(),
+        made.answer(),
+        made.load(),
+        made.triggers(),
+        reason,
+        made.error(),
+        made.shadows());
+  }
+
   /** Returns a request that found no metrics, {@code n} seconds after noon. */
   public static DecisionSummary failed(int n) {
     return new DecisionSummary(

@@ -1,27 +1,15 @@
 package io.productify.optimizer.adapters.sql;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 
 /** The dumps of the releases, restored in a real PostgreSQL. */
 @Tag("real-postgresql")
 class RealPostgresqlReleasedTest extends ReleasedStoreContract {
 
-  private static RealPostgresql postgresql;
-
-  @BeforeAll
-  static void start() throws IOException, InterruptedException {
-    postgresql = new RealPostgresql();
-  }
-
-  @AfterAll
-  static void stop() throws IOException, InterruptedException {
-    postgresql.close();
-  }
+  @AutoClose private static final RealPostgresql postgresql = RealPostgresql.started();
 
   @Override
   Database writtenBy(String release) throws SQLException {

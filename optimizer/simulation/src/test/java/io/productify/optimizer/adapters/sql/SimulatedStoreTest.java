@@ -29,7 +29,7 @@ class SimulatedStoreTest {
   @Test
   @Tag("real-postgresql")
   void likePostgresql() throws IOException, InterruptedException {
-    RealPostgresql postgresql = new RealPostgresql();
+    RealPostgresql postgresql = RealPostgresql.started();
     try {
       assertTheSameDocuments(postgresql.database());
     } finally {
