@@ -17,6 +17,9 @@ final class Journal {
   private final Map<Kind, Integer> failures = new LinkedHashMap<>();
   private final Map<Fault, Integer> faults = new EnumMap<>(Fault.class);
   private final Map<Fault, Double> slowest = new EnumMap<>(Fault.class);
+  private final Map<Fault, Long> withoutPlanDuring = new EnumMap<>(Fault.class);
+  private final Map<Fault, Long> withoutPlanAfter = new EnumMap<>(Fault.class);
+  private final Map<String, Long> withoutPlanByReason = new TreeMap<>();
   private final Map<String, Long> mostMib = new TreeMap<>();
 
   /** Failures of one kind after one fault; only the first is printed. */
@@ -92,6 +95,15 @@ final class Journal {
     }
   }
 
+  /** Notes evaluations for which the plugin had no plan. */
+  synchronized void withoutPlan(String reason, long evaluations) {
+    withoutPlanByReason.merge(reason, evaluations, Long::sum);
+    if (latest != null) {
+      (Double.isInfinite(mended) ? withoutPlanDuring : withoutPlanAfter)
+          .merge(latest, evaluations, Long::sum);
+    }
+  }
+
   synchronized void memory(String process, long mib) {
     mostMib.merge(process, mib, Math::max);
   }
@@ -102,15 +114,21 @@ final class Journal {
 
   /** Writes the tables of the run, and the failures. */
   synchronized void report(String run) {
-    out.printf("%n%s%n%n| fault | times | slowest recovery |%n|---|--:|--:|%n", run);
+    out.printf(
+        "%n%s%n%n| fault | times | slowest recovery | evaluations without a plan during it | after it |%n|---|--:|--:|--:|--:|%n",
+        run);
     faults.forEach(
         (fault, times) ->
             out.printf(
                 Locale.ROOT,
-                "| %s | %d | %.1f s |%n",
+                "| %s | %d | %.1f s | %d | %d |%n",
                 fault,
                 times,
-                slowest.getOrDefault(fault, Double.NaN)));
+                slowest.getOrDefault(fault, Double.NaN),
+                withoutPlanDuring.getOrDefault(fault, 0L),
+                withoutPlanAfter.getOrDefault(fault, 0L)));
+    out.printf("%n| reason | evaluations without a plan, with those of the start |%n|---|--:|%n");
+    withoutPlanByReason.forEach((reason, count) -> out.printf("| %s | %d |%n", reason, count));
     out.printf("%n| process | resident at most |%n|---|--:|%n");
     mostMib.forEach((process, mib) -> out.printf("| %s | %d MiB |%n", process, mib));
     failures.forEach(

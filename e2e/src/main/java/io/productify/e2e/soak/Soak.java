@@ -78,6 +78,7 @@ public record Soak(Duration length, Duration interval, int applications, long se
       Watch watch = new Watch(stand);
       stand.each(Duration.ofMillis(200), questions::ask);
       stand.each(Duration.ofSeconds(1), watch::lookAtCounts);
+      stand.each(Duration.ofSeconds(1), watch::lookAtFallbacks);
       stand.each(Duration.ofSeconds(5), watch::lookAtMemory);
       breakThings(stand, questions);
       questions.lookForRows(recoveryLimit());

@@ -26,6 +26,8 @@ import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** All parts of the soak test. Each is a process, except the simulated Nomad and its load. */
 final class Stand implements AutoCloseable {
@@ -183,15 +185,29 @@ final class Stand implements AutoCloseable {
 
   /** Returns the number of evaluations that the plugin has answered with a new plan. */
   double plansTaken() {
+    return pluginCounter("pfy_plugin_evaluations_total", "source").getOrDefault("fresh", 0L);
+  }
+
+  /** Returns the evaluations of the running plugin that had no plan, by their reason. */
+  Map<String, Long> fallbacks() {
+    return pluginCounter("pfy_plugin_fallbacks_total", "reason");
+  }
+
+  /** Returns a counter by the values of a label; empty while the plugin does not answer. */
+  private Map<String, Long> pluginCounter(String name, String label) {
+    Pattern sample =
+        Pattern.compile("(?m)^%s\\{.*?%s=\"(\\w+)\".*\\} (\\S+)$".formatted(name, label));
     try {
-      return Http.get("http://127.0.0.1:" + pluginMetrics + "/metrics")
-          .lines()
-          .filter(line -> line.startsWith("pfy_plugin_evaluations_total{"))
-          .filter(line -> line.contains("source=\"fresh\""))
-          .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
-          .sum();
+      return sample
+          .matcher(Http.get("http://127.0.0.1:" + pluginMetrics + "/metrics"))
+          .results()
+          .collect(
+              Collectors.toMap(
+                  found -> found.group(1),
+                  found -> (long) Double.parseDouble(found.group(2)),
+                  Long::sum));
     } catch (IOException e) {
-      return 0;
+      return Map.of();
     }
   }
 

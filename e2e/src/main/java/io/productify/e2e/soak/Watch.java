@@ -33,6 +33,8 @@ final class Watch {
   /** The latest seconds in which the optimizer could plan, oldest first. */
   private final Deque<Double> seconds = new ArrayDeque<>();
 
+  private Map<String, Long> fallbacks = Map.of();
+
   Watch(Stand stand) {
     this.stand = stand;
     this.journal = stand.journal;
@@ -75,6 +77,17 @@ final class Watch {
           "%s: expected the last safe count %d, saw %d"
               .formatted(app.name(), safe.get(app), count));
     }
+  }
+
+  /** The counters of a plugin that was killed are missing, and then begin anew. */
+  void lookAtFallbacks() {
+    Map<String, Long> counted = stand.fallbacks();
+    counted.forEach(
+        (reason, count) -> {
+          long before = fallbacks.getOrDefault(reason, 0L);
+          journal.withoutPlan(reason, count < before ? count : count - before);
+        });
+    fallbacks = counted;
   }
 
   /** The agent's memory is reported, but has no limit: it is not part of this project. */

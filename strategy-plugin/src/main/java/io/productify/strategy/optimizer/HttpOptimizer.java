@@ -31,6 +31,18 @@ public record HttpOptimizer(
   public static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(150);
 
   /**
+   * The agent evaluates all of its policies at once, which may be more than the optimizer answers
+   * within a run_deadline. The others wait on, so that their plans are there for an evaluation 15 s
+   * later. After that the count in a request would be older than the optimizer's metrics.
+   */
+  private static final Duration SHORTEST_PATIENCE = Duration.ofSeconds(12);
+
+  /** Returns the time for which a request may wait behind those of other checks. */
+  static Duration patience(Duration runDeadline) {
+    return Collections.max(List.of(SHORTEST_PATIENCE, runDeadline));
+  }
+
+  /**
    * Returns limits in which two attempts fit into a run_deadline. One below the default shortens
    * none, because a late plan is kept for the next evaluation.
    */
@@ -52,7 +64,7 @@ public record HttpOptimizer(
     return lanes.ask(
         config.optimizerOrigin(),
         request.identity(),
-        config.planning().runDeadline(),
+        patience(config.planning().runDeadline()),
         thread ->
             connections
                 .apply(config.planning().runDeadline())

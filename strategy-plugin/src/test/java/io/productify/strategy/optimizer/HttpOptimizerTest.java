@@ -104,6 +104,16 @@ class HttpOptimizerTest {
   }
 
   @Test
+  void aRequestWaitsBehindOthersBeyondItsDeadlineButItsPlanComesWithin15Seconds() {
+    Duration deadline = Duration.ofMillis(4500);
+
+    assertThat(HttpOptimizer.patience(deadline))
+        .isGreaterThan(deadline.multipliedBy(2))
+        .isLessThan(Duration.ofSeconds(15).minusSeconds(2));
+    assertThat(HttpOptimizer.patience(Duration.ofMinutes(1))).isEqualTo(Duration.ofMinutes(1));
+  }
+
+  @Test
   void tellsALoadBalancerTheGroupAndTheApplication() throws Exception {
     try (StubOptimizer optimizer =
         StubOptimizer.answering(200, "{\"desired\":[3],\"step_seconds\":15}")) {

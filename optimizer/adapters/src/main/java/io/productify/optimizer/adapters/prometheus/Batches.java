@@ -48,6 +48,11 @@ final class Batches<Q, R> {
     /** Tells whether another question of that kind is worth asking now, with the first. */
     boolean joins(Q first, Q other);
 
+    /** Returns the most questions that may be asked with this one, itself included. */
+    default int maxSize(Q first) {
+      return MAX_SIZE;
+    }
+
     /** Reads at least two questions. The stage never fails. */
     CompletionStage<Read<R>> read(List<Q> batch);
   }
@@ -140,7 +145,9 @@ final class Batches<Q, R> {
                     other != first
                         && other.resultStep != step
                         && reader.joins(first.question, other.question));
-    return Stream.concat(Stream.of(first), others).limit(first.cohort.maxSize()).toList();
+    return Stream.concat(Stream.of(first), others)
+        .limit(Math.min(first.cohort.maxSize(), reader.maxSize(first.question)))
+        .toList();
   }
 
   /**

@@ -34,6 +34,12 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
   private static final int MAX_POINTS = 32;
 
   /**
+   * The points of all members together. Prometheus shares its cores among 20 queries, so beside the
+   * burst of an agent's checks a larger batch misses its time limit, and all of its members fail.
+   */
+  private static final int MAX_POINTS_OF_ALL = 256;
+
+  /**
    * A batch takes a place of those that ask alone for so many members, so that they give way to it.
    */
   private static final int MEMBERS_PER_PLACE = 16;
@@ -159,6 +165,11 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     int points = tail(first, first).length();
     int ofOther = tail(first, other).length();
     return Math.max(points, ofOther) <= Math.min(MAX_POINTS, 2 * Math.min(points, ofOther));
+  }
+
+  @Override
+  public int maxSize(Question first) {
+    return Math.max(1, MAX_POINTS_OF_ALL / tail(first, first).length());
   }
 
   private TimeGrid tail(Question first, Question member) {

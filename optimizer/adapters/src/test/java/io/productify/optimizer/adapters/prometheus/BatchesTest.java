@@ -33,6 +33,11 @@ class BatchesTest implements Batches.Reader<String, String> {
   }
 
   @Override
+  public int maxSize(String first) {
+    return first.endsWith("long") ? 2 : Batches.MAX_SIZE;
+  }
+
+  @Override
   public CompletionStage<Batches.Read<String>> read(List<String> batch) {
     reads.add(batch);
     if (overloaded || !Collections.disjoint(batch, failing)) {
@@ -81,6 +86,15 @@ class BatchesTest implements Batches.Reader<String, String> {
 
     assertThat(ask(2, apps)).containsExactly("a behind", "c");
     assertThat(reads).containsExactly(List.of("a1", "a2"), List.of("b1", "b2"));
+  }
+
+  @Test
+  void thoseThatNeedMuchAreReadInSmallerBatches() {
+    List<String> apps = List.of("a1 long", "a2 long", "a3 long", "a4 long");
+    ask(1, apps);
+
+    assertThat(ask(2, apps)).isEmpty();
+    assertThat(reads).containsExactly(apps.subList(0, 2), apps.subList(2, 4));
   }
 
   @Test
