@@ -123,16 +123,22 @@ final class Questions {
     }
   }
 
-  /**
-   * Waits for a plan of the optimizer, its row in the decision log, and a new plan in the plugin.
-   */
+  /** Waits for a plan of the optimizer, its row in the decision log, and plans in the plugin. */
   void awaitAllWell(Duration limit) {
-    double taken = stand.plansTaken();
+    Stand.Evaluations before = stand.evaluations();
     List<String> decisions = new ArrayList<>();
     Application app = stand.workload.applications().get(0);
     Await.until("a plan of the optimizer", limit, () -> isPlanned(app, decisions));
     Await.until("its decision in the log", limit, () -> isLogged(app, decisions));
-    Await.until("a plan of the plugin", limit, () -> stand.plansTaken() > taken);
+    Await.until("a plan of the plugin", limit, () -> hasPlansSince(before));
+  }
+
+  /** While all applications have a plan, the plugin asks for none for longer than the limit. */
+  private boolean hasPlansSince(Stand.Evaluations before) {
+    Stand.Evaluations now = stand.evaluations();
+    return now.fresh() > before.fresh()
+        || (now.fallback() == before.fallback()
+            && now.cached() - before.cached() >= stand.workload.applications().size());
   }
 
   private boolean isPlanned(Application app, List<String> decisions) {

@@ -81,7 +81,7 @@ final class Stand implements AutoCloseable {
       each(Duration.ofMillis(200), this::superviseOptimizer);
       agent = startAgent(scene.own(NomadApi.serve(cluster)));
       Duration limit = Duration.ofSeconds(START_SECONDS);
-      Await.until("the first plan of the plugin", limit, () -> plansTaken() > 0);
+      Await.until("the first plan of the plugin", limit, () -> evaluations().fresh() > 0);
     } catch (RuntimeException e) {
       close();
       throw e;
@@ -183,9 +183,21 @@ final class Stand implements AutoCloseable {
         .build();
   }
 
-  /** Returns the number of evaluations that the plugin has answered with a new plan. */
-  double plansTaken() {
-    return pluginCounter("pfy_plugin_evaluations_total", "source").getOrDefault("fresh", 0L);
+  /**
+   * The evaluations of the running plugin, by the plan that answered them.
+   *
+   * @param fresh with a new plan
+   * @param cached with one that it had kept
+   * @param fallback without any
+   */
+  record Evaluations(long fresh, long cached, long fallback) {}
+
+  Evaluations evaluations() {
+    Map<String, Long> bySource = pluginCounter("pfy_plugin_evaluations_total", "source");
+    return new Evaluations(
+        bySource.getOrDefault("fresh", 0L),
+        bySource.getOrDefault("cached", 0L),
+        bySource.getOrDefault("fallback", 0L));
   }
 
   /** Returns the evaluations of the running plugin that had no plan, by their reason. */
