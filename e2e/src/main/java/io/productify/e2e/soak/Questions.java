@@ -32,8 +32,11 @@ final class Questions {
   /** The age of the load in a plan: a rate over two scrapes, and one scrape more. */
   private static final double OLDEST_LOAD_SECONDS = 15;
 
-  /** Seconds after the start of a fault in which an answer may still use older data. */
-  private static final double LAST_TRUTH_SECONDS = 2;
+  /**
+   * Seconds after the start of a fault in which an answer may still use older data: the reading of
+   * a batch serves its members for a whole step.
+   */
+  private static final double LAST_TRUTH_SECONDS = Stand.STEP_SECONDS + 1;
 
   private static final ObjectMapper JSON = new ObjectMapper();
 

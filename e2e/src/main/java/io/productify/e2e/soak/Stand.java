@@ -34,7 +34,7 @@ final class Stand implements AutoCloseable {
   static final int MAX_REPLICAS = 20;
 
   /** Seconds between two scrapes, and so the step of a plan. */
-  private static final int STEP_SECONDS = 5;
+  static final int STEP_SECONDS = 5;
 
   /** Seconds that the plugin follows a plan. */
   static final int PLAN_SECONDS = 30;
