@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.client.OptimizerConnection;
 import io.productify.client.RenewedHttpClient;
 import io.productify.client.Tls;
+import io.productify.control.Moment;
 import io.productify.strategy.BaseService.Settings;
 import io.productify.strategy.optimizer.HttpOptimizer;
 import io.productify.strategy.optimizer.OptimizerLanes;
@@ -56,7 +57,7 @@ class HangingOptimizerTest {
   private final PredictiveStrategy strategy =
       new PredictiveStrategy(
           () -> settings,
-          PredictiveStrategy::now,
+          () -> new Moment(0, Instant.EPOCH),
           new EvaluationLog(
               new AgentLog(
                   new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8),

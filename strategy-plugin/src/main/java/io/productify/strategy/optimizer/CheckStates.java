@@ -5,6 +5,7 @@ import io.productify.control.State;
 import io.productify.strategy.optimizer.PlanReply.Failed;
 import io.productify.strategy.optimizer.PlanReply.Planned;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -84,6 +85,7 @@ public final class CheckStates {
     if (running != null) {
       return running.copy();
     }
+    Moment asked = now();
     State state = of(identity);
     Optional<State.KeptPlan> arrivedMeanwhile = state.kept().filter(any -> !state.needsPlan(now()));
     CompletableFuture<PlanReply> reply =
@@ -91,14 +93,29 @@ public final class CheckStates {
             ? CompletableFuture.completedFuture(new Planned(arrivedMeanwhile.get().plan()))
             : CompletableFuture.completedFuture(request).thenCompose(optimizer::request);
     CompletableFuture<PlanReply> answer = promise.copy();
-    var unused = reply.exceptionally(Failed::of).thenAccept(given -> settle(identity, given));
+    Duration deadline = request.config().planning().runDeadline();
+    var unused =
+        reply
+            .exceptionally(Failed::of)
+            .thenAccept(
+                given ->
+                    settle(identity, given, now().since(asked.nanos()).compareTo(deadline) > 0));
     return answer;
   }
 
-  private void settle(CheckIdentity identity, PlanReply reply) {
+  /**
+   * A late plan serves, but the next evaluation asks again. Otherwise the plans of a fleet that is
+   * too large for one deadline would all end together, and many would be late each time.
+   */
+  private void settle(CheckIdentity identity, PlanReply reply, boolean late) {
     if (reply instanceof Planned planned) {
       Moment now = now();
-      update(identity, state -> state.needsPlan(now) ? state.keeping(planned.plan(), now) : state);
+      update(
+          identity,
+          state -> {
+            State keeping = state.keeping(planned.plan(), now);
+            return !state.needsPlan(now) ? state : late ? keeping.outdated() : keeping;
+          });
     }
     CompletableFuture<PlanReply> promise = underWay.remove(identity);
     if (promise != null) {

@@ -87,6 +87,21 @@ class CheckStatesTest {
   }
 
   @Test
+  void aPlanThatMissesItsDeadlineServesUntilTheNextEvaluationHasANewOne() {
+    var unused = ask(web);
+    now.addAndGet(TimeUnit.SECONDS.toNanos(5));
+    sent.get(0).complete(new Planned(plan(15, 3)));
+
+    CompletableFuture<PlanReply> next = ask(web);
+    assertThat(next).isNotDone();
+    assertThat(stepNow(web.identity())).map(Plan.Step::count).contains(3);
+
+    sent.get(1).complete(new Planned(plan(15, 4)));
+    assertThat(ask(web)).isCompletedWithValue(next.join());
+    assertThat(sent).hasSize(2);
+  }
+
+  @Test
   void oneCallersImpatienceDoesNotEndTheOthersWait() {
     CompletableFuture<PlanReply> impatient = ask(web);
     CompletableFuture<PlanReply> patient = ask(web);
