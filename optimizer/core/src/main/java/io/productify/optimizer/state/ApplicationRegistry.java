@@ -11,6 +11,7 @@ import io.productify.optimizer.plan.engine.reactive.MemoryByCount;
 import io.productify.optimizer.plan.engine.reactive.ReactiveState;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,9 +23,16 @@ import java.util.function.UnaryOperator;
 
 /**
  * The state of all applications, and its only way to and from the store. When the registry is full,
- * the least recently used application is dropped. Thread-safe.
+ * the least recently used application is dropped. So is one that has long been idle, if a store has
+ * its state: the store refuses the first document of such an application, and gives back its own.
+ * Thread-safe.
  */
 public final class ApplicationRegistry {
+
+  /** Longer than the pause of a monthly job. */
+  private static final Duration IDLE = Duration.ofDays(35);
+
+  private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
 
   private final StateStore store;
   private final Map<ScalingTarget, Entry> entries;
@@ -34,6 +42,7 @@ public final class ApplicationRegistry {
 
   private final Map<String, LatencyBaseline> baselines;
   private long created;
+  private Instant sweptAt = Instant.EPOCH;
 
   /** One application; guarded by the registry. */
   private static final class Entry {
@@ -47,6 +56,9 @@ public final class ApplicationRegistry {
 
     ReactiveState reactive = ReactiveState.NEW;
     OptionalInt answered = OptionalInt.empty();
+
+    /** The time of its last request, or of the first sweep that found it without any. */
+    Optional<Instant> usedAt = Optional.empty();
 
     Entry(LearnedState learned) {
       this.learned = learned;
@@ -111,6 +123,7 @@ public final class ApplicationRegistry {
     Entry entry = entry(target);
     MemoryByCount memory;
     synchronized (this) {
+      entry.usedAt = Optional.of(now);
       entry.lease = changes.lease().orElse(entry.lease);
 
       changes.measurements().ifPresent(next -> commit(target, entry, next, save));
@@ -134,6 +147,25 @@ public final class ApplicationRegistry {
     if (changes.measurements().isPresent() || memory.before().isPresent()) {
       entry.learned.commit(changes.learning(), memory, now);
     }
+    removeIdle(now).forEach(idle -> idle.learned.save());
+  }
+
+  private synchronized List<Entry> removeIdle(Instant now) {
+    if (store.equals(StateStore.NONE)
+        || Duration.between(sweptAt, now).abs().compareTo(SWEEP_INTERVAL) < 0) {
+      return List.of();
+    }
+    sweptAt = now;
+    List<Entry> removed = new ArrayList<>();
+    for (Map.Entry<ScalingTarget, Entry> known : List.copyOf(entries.entrySet())) {
+      Entry entry = known.getValue();
+      entry.usedAt = Optional.of(entry.usedAt.orElse(now));
+      if (entry.usedAt.get().plus(IDLE).isBefore(now)) {
+        entries.remove(known.getKey());
+        removed.add(entry);
+      }
+    }
+    return removed;
   }
 
   private void commit(

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ApplicationRegistryTest {
@@ -133,6 +134,50 @@ class ApplicationRegistryTest {
     states.commit(new ScalingTarget("web", "wiki", "server"), StateChanges.ofAnswer(3), NOW);
     assertThat(states.lastAnswer(blog)).isEmpty();
     assertThat(states.lastAnswer(SHOP)).hasValue(1);
+  }
+
+  /**
+   * Ten applications ask daily, and one is replaced each week. Returns those in memory each week.
+   */
+  private static List<Long> playAYear(ApplicationRegistry registry) {
+    List<ScalingTarget> all =
+        IntStream.range(0, 62)
+            .mapToObj(n -> new ScalingTarget("web", "app" + n, "server"))
+            .toList();
+    List<Long> inMemory = new ArrayList<>();
+    for (int day = 0; day < 364; day++) {
+      for (ScalingTarget target : all.subList(day / 7, day / 7 + 10)) {
+        registry.commit(target, StateChanges.ofAnswer(3), NOW.plus(Duration.ofDays(day)));
+      }
+      if (day % 7 == 6) {
+        inMemory.add(all.stream().filter(one -> registry.lastAnswer(one).isPresent()).count());
+      }
+    }
+    return inMemory;
+  }
+
+  @Test
+  void overAYearTheApplicationsInMemoryStayLevel() {
+    List<Long> weeks = playAYear(new ApplicationRegistry(10_000, (record, since) -> {}));
+
+    assertThat(weeks.subList(5, 52)).as("ten, and those of the last five weeks").containsOnly(15L);
+  }
+
+  @Test
+  void withoutAStoreNoIdleApplicationIsForgotten() {
+    assertThat(playAYear(new ApplicationRegistry(10_000, StateStore.NONE))).endsWith(61L);
+  }
+
+  @Test
+  void aRestoredApplicationThatNeverAsksLeavesTheMemoryAfterFiveWeeks() {
+    ScalingTarget blog = new ScalingTarget("web", "blog", "server");
+    states.restore(new StateRecord.AskedCount(blog, 2));
+    states.commit(SHOP, StateChanges.ofAnswer(1), NOW);
+    states.commit(SHOP, StateChanges.ofAnswer(1), NOW.plus(Duration.ofDays(34)));
+    assertThat(states.lastAnswer(blog)).hasValue(2);
+
+    states.commit(SHOP, StateChanges.ofAnswer(1), NOW.plus(Duration.ofDays(36)));
+    assertThat(states.lastAnswer(blog)).isEmpty();
   }
 
   @Test
