@@ -34,14 +34,15 @@ final class FullVolume {
   private FullVolume() {}
 
   /**
-   * Rebuilds the file if it takes most of its volume. The caller has closed its connection.
+   * Rebuilds the file if it and its write-ahead log take most of their volume. The caller has
+   * closed its connection.
    *
    * @throws LogUnavailableException if that fails, with the remedy
    */
   static void rebuildIfFilled(Database database) {
     try {
       Path file = database.file();
-      long bytes = Files.exists(file) ? Files.size(file) : 0;
+      long bytes = Files.exists(file) ? withItsLog(file.toRealPath()) : 0;
       if (bytes > 0 && bytes > SHARE_OF_THE_VOLUME * Files.getFileStore(file).getTotalSpace()) {
         rebuild(database);
         LOG.warnf(
@@ -54,6 +55,11 @@ final class FullVolume {
       throw database.unavailable(
           new SQLException("its volume is full, and it cannot be rebuilt: " + e.getMessage(), e));
     }
+  }
+
+  private static long withItsLog(Path file) throws IOException {
+    Path log = Path.of(file + "-wal");
+    return Files.size(file) + (Files.exists(log) ? Files.size(log) : 0);
   }
 
   private static void rebuild(Database database) throws SQLException, IOException {

@@ -73,6 +73,15 @@ class FullVolumeTest {
   }
 
   @Test
+  void soDoesOneWhoseWriteAheadLogTakesHalfOfTheVolume() throws IOException, InterruptedException {
+    run("mount", "-o", "remount,size=8m", volume.toString());
+    int rows = Writers.fill(database(), LEARNED);
+    assertThat(volume.resolve("log.db-wal")).size().isGreaterThan(3_000_000);
+
+    writeMore(rows, 10);
+  }
+
+  @Test
   void aVolumeThatOtherFilesHaveFilledIsNoReasonToRebuild() throws IOException {
     Files.write(volume.resolve("backup"), new byte[16 << 20]);
     int rows = Writers.fill(database(), LEARNED);
