@@ -76,7 +76,7 @@ class FullVolumeTest {
   void soDoesOneWhoseWriteAheadLogTakesHalfOfTheVolume() throws IOException, InterruptedException {
     run("mount", "-o", "remount,size=8m", volume.toString());
     int rows = Writers.fill(database(), LEARNED);
-    assertThat(volume.resolve("log.db-wal")).size().isGreaterThan(3_000_000);
+    assertThat(Files.size(volume.resolve("log.db-wal"))).isGreaterThan(3_000_000);
 
     writeMore(rows, 10);
   }
