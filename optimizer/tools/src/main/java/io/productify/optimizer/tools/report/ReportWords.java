@@ -127,6 +127,13 @@ record ReportWords(FleetReport report) {
             lines.add(new Headline(services(count), text));
           }
         };
+    if (report.count(Verdict.NOT_BOUND_BY_CPU) > 0) {
+      lines.add(
+          0,
+          new Headline(
+              services(report.count(Verdict.NOT_BOUND_BY_CPU)),
+              "reached a bottleneck other than CPU. No extra replicas are counted there."));
+    }
     if (report.count(Verdict.TOO_FEW) > 0) {
       lines.add(
           0,
@@ -171,13 +178,15 @@ record ReportWords(FleetReport report) {
                         name, "a month", each -> saving(each, Planned::savedMoneyPerMonth))));
     columns.add(
         new Column("good", "as it ran", each -> mark(each) + good(each.ran(Past::goodPercent))));
-    columns.add(new Column("lacked", "replicas", each -> percent(lostPercent(each))));
+    columns.add(new Column("lacked", "capacity", each -> percent(lostPercent(each))));
     return columns;
   }
 
   /** The table shows no saving that the sums leave out. */
   private static String saving(ServiceReport service, ToDoubleFunction<Planned> figure) {
-    return service.cause().isEmpty() && service.verdict() != Verdict.SERVES_LESS
+    return service.cause().isEmpty()
+            && service.verdict() != Verdict.SERVES_LESS
+            && service.verdict() != Verdict.NOT_BOUND_BY_CPU
         ? down(service.replayed(figure))
         : "-";
   }
@@ -283,7 +292,7 @@ record ReportWords(FleetReport report) {
     if (planned == null || !service.cause().isEmpty() || service.verdict() == Verdict.SERVES_LESS) {
       return now;
     }
-    if (hasEstimate(service) && service.verdict() != Verdict.TOO_FEW) {
+    if (hasEstimate(service) && !service.verdict().isShortage()) {
       return "%s, %s would do (estimate)".formatted(now, range(planned.likelyReplicas()));
     }
     return switch (service.verdict()) {
@@ -323,6 +332,9 @@ record ReportWords(FleetReport report) {
 
   /** Returns the result of a replay in a few sentences. */
   String finding(ServiceReport service, Past past, Planned planned) {
+    if (service.verdict() == Verdict.NOT_BOUND_BY_CPU) {
+      return otherBottleneck(service, past);
+    }
     double saved = planned.savedHoursPerWeek();
     String cost =
         "It ran %s replica-hours a week, and the optimizer would have planned %s: %s%s."
@@ -340,6 +352,7 @@ record ReportWords(FleetReport report) {
         + switch (service.verdict()) {
           case SERVES_LESS ->
               " But the plan would have missed the service level, and lost more requests than today's replicas. Keep them, or try a higher --min.";
+
           case MAY_COST_MORE, NO_SAVING ->
               past.capacityReached() || inside(service).isPresent()
                   ? ""
@@ -348,9 +361,18 @@ record ReportWords(FleetReport report) {
         };
   }
 
+  private static String otherBottleneck(ServiceReport service, Past past) {
+    return (service.notes().why().isEmpty() || !(lostPercent(service) > 0)
+            ? "Its CPU has room, but its workers look full at its peaks."
+            : "It lost %s of its requests at its peaks: %s."
+                .formatted(percent(past.lostPercent()), service.notes().why()))
+        + " More replicas help only if each has that bottleneck to itself, which a history cannot show. The replay assumes so; the running optimizer tests it.";
+  }
+
   /** Returns the sentences before the cost: a broken promise, and the cause of the counts. */
   private static String promise(ServiceReport service, Past past, Planned planned) {
     String why = service.notes().why();
+
     if (service.verdict() == Verdict.TOO_FEW) {
       return "It had too few replicas for %s of its requests: %s. "
           .formatted(percent(past.lostPercent()), why);
@@ -372,7 +394,7 @@ record ReportWords(FleetReport report) {
             : good(past.goodPercent())
                 + inside(service).map(any -> ", " + Sight.INSIDE).orElse("")
                 + (lostPercent(service) >= 0
-                    ? "; %s lacked replicas".formatted(percent(past.lostPercent()))
+                    ? "; %s lacked capacity".formatted(percent(past.lostPercent()))
                     : "")
                 + (past.unansweredPercent() > 0
                     ? "; another %s were refused or abandoned while replicas had room"

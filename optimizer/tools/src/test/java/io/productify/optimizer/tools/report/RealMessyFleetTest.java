@@ -264,6 +264,7 @@ class RealMessyFleetTest {
     deploy(new Service("heap", 10, 200, 0.05).memory(0.7, 0, 0));
     deploy(new Service("uploads", 10, 150, 0.1).memory(0.15, 0, 3));
     deploy(new Service("pooled", 6, 100, 0.4).with(8));
+    deploy(new Service("choked", 6, 70, 0.4).with(4));
     deploy(new Service("unlucky", 6, 100, 0.1).with(200, Trait.UNLUCKY));
     deploy(new Service("orders", 8, 160, 0.1).memory(0.6, 0, 0).with(200, Trait.INSIDE));
     deploy(new Service("tomcat", 8, 250, 0.05).with(200, Trait.INSIDE, Trait.EXPORTS_POOL));
@@ -348,7 +349,15 @@ class RealMessyFleetTest {
               "prod/brimming: check: its busy workers rest at one level",
               "prod/pinned: the memory target of its HPA holds it at 7");
       assertThat(Files.readString(directory.resolve("fleet-report.html")))
-          .contains("<p>It had too few replicas for");
+          .contains(
+              "<p>It had too few replicas for",
+              "at its peaks: its CPU had room when requests failed");
+      assertThat(report.out().lines().filter(line -> line.contains("prod/choked ")))
+          .singleElement()
+          .asString()
+          .contains("other bottleneck")
+          .doesNotContain("needed")
+          .doesNotContainPattern("-\\d");
     }
   }
 

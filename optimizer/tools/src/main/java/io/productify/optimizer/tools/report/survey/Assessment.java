@@ -130,6 +130,14 @@ final class Assessment {
     return outcomes.coresAtLosses() < LITTLE_CPU * spec.usableCores();
   }
 
+  /** The mean of a day says nothing of its peaks, so this is about those, or about its losses. */
+  private boolean usesLittleCpu(Past past) {
+    return wasShort(past)
+        ? lostAtLittleCpu()
+        : judged.percentile(99, step -> judged.cores(step) / judged.ready(step))
+            < LITTLE_CPU * spec.usableCores();
+  }
+
   /** A full pool has no usual work. With less than half a busy worker, none can be full. */
   private boolean lookedFull() {
     return shown.usual().rate() == 0
@@ -211,7 +219,10 @@ final class Assessment {
     int[] proven = Arrays.copyOfRange(played, played.length - judged.length(), played.length);
     Savings savings = new Savings(judged, replay, proven, likelyCapacity, bounds);
     boolean keptUp = coincidence || !(past.lostPercent() > 100 - serviceLevel || lookedFull());
-    Savings.Saving atLeast = savings.atLeast(keptUp);
+    Savings.Saving atLeast =
+        usesLittleCpu(past) && !wasShort(past) && !lookedFull()
+            ? savings.withoutCost(savings.atLeast(keptUp))
+            : savings.atLeast(keptUp);
     String withheld = withheld(past);
     Optional<Savings.Saving> likely = savings.likely(atLeast).filter(any -> withheld.isEmpty());
     double saved = atLeast.stated(wasShort(past));
@@ -280,10 +291,9 @@ final class Assessment {
   }
 
   private String causeOfLosses(PresentScaling present) {
-    return present.causeOfLosses(outcomes)
-        + (lostAtLittleCpu()
-            ? ", but its CPU had room, so look for a full pool or lock before you add replicas"
-            : "");
+    return lostAtLittleCpu()
+        ? "its CPU had room when requests failed, so look for a full pool, a lock or a slow dependency"
+        : present.causeOfLosses(outcomes);
   }
 
   private List<String> doubts() {
@@ -330,7 +340,7 @@ final class Assessment {
       return Verdict.SERVES_LESS;
     }
     if (wasShort(past)) {
-      return Verdict.TOO_FEW;
+      return lostAtLittleCpu() ? Verdict.NOT_BOUND_BY_CPU : Verdict.TOO_FEW;
     }
     double same = ServiceReport.SAME * past.replicaHoursPerWeek();
     if (saving.hoursPerWeek() > same) {
@@ -338,6 +348,9 @@ final class Assessment {
     }
     if (saving.hoursPerWeek() + saving.reserve() >= -same) {
       return Verdict.NO_SAVING;
+    }
+    if (usesLittleCpu(past)) {
+      return Verdict.NOT_BOUND_BY_CPU;
     }
     return past.capacityReached() ? Verdict.COSTS_MORE : Verdict.MAY_COST_MORE;
   }

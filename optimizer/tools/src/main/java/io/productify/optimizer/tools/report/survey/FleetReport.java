@@ -90,14 +90,14 @@ public record FleetReport(
             replayed.size(),
             replayed.stream().mapToDouble(each -> each.ran(Past::replicaHoursPerWeek)).sum(),
             Sum.of(replayed, each -> saved(each) > 0 && each.verdict() != Verdict.SERVES_LESS),
-            Sum.of(replayed, each -> saved(each) < 0),
+            Sum.of(replayed, each -> saved(each) < 0 && each.verdict() != Verdict.NOT_BOUND_BY_CPU),
             replayed.stream()
                 .filter(each -> each.verdict() != Verdict.SERVES_LESS)
                 .mapToDouble(each -> Math.max(0, likelySaved(each)))
                 .sum()),
         done.stream()
             .sorted(
-                Comparator.comparing((ServiceReport each) -> each.verdict() != Verdict.TOO_FEW)
+                Comparator.comparing((ServiceReport each) -> !each.verdict().isShortage())
                     .thenComparingDouble(
                         each -> each.cause().isEmpty() ? -each.replayed(size) : Double.NaN)
                     .thenComparing(ServiceReport::verdict)

@@ -47,8 +47,13 @@ record Savings(
     }
     int most = history.isAutoscaled() ? Integer.MAX_VALUE : mostThatRan();
     Saving capped = proven(step -> Math.min(played[step], most));
-    return capped.hoursPerWeek >= 0
-        ? capped
+    return withoutCost(capped);
+  }
+
+  /** Returns the counts that ran in place of those that would cost more. */
+  Saving withoutCost(Saving saving) {
+    return saving.hoursPerWeek >= 0
+        ? saving
         : new Saving(counts(step -> (int) Math.round(history.ran(step))), 0, 0);
   }
 

@@ -52,7 +52,8 @@ public record ServiceReport(
     NOT_TO_SCALE("do not scale"),
     NOT_REPLAYED("not replayed"),
     NOT_MATCHED("not matched"),
-    FAILED("failed");
+    FAILED("failed"),
+    NOT_BOUND_BY_CPU("other bottleneck");
 
     private final String label;
 
@@ -62,6 +63,11 @@ public record ServiceReport(
 
     public String label() {
       return label;
+    }
+
+    /** Tells whether the service has lacked capacity at its peaks. */
+    public boolean isShortage() {
+      return this == TOO_FEW || this == NOT_BOUND_BY_CPU;
     }
   }
 

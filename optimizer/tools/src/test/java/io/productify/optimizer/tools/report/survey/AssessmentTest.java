@@ -122,9 +122,14 @@ class AssessmentTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 0.005, false", "3, 0.005, true", "1, 0.05, true"})
-  void lossesAtLittleCpuAreALackOfReplicasOnlyIfTheyComeBack(
-      int days, double cpuSeconds, boolean lacking) {
+  @CsvSource({
+    "1, 0.005, SAVES",
+    "3, 0.005, NOT_BOUND_BY_CPU",
+    "1, 0.05, TOO_FEW",
+    "3, 0.05, TOO_FEW"
+  })
+  void lossesAtLittleCpuAreNoLackOfReplicasAndCountOnlyIfTheyComeBack(
+      int days, double cpuSeconds, Verdict verdict) {
     IntPredicate bad = step -> step >= (3 - days) * DAY && daily(step) > 180;
 
     ServiceReport report =
@@ -135,9 +140,32 @@ class AssessmentTest {
             Double.NaN);
 
     assertThat(report.ran(Past::lostPercent)).isGreaterThan(1);
-    assertThat(report.verdict()).isEqualTo(lacking ? Verdict.TOO_FEW : Verdict.SAVES);
-    assertThat(report.notes().doubts().toString().contains("one day only")).isEqualTo(!lacking);
-    assertThat(report.notes().why().contains("full pool")).isEqualTo(days > 1);
+    assertThat(report.verdict()).isEqualTo(verdict);
+    assertThat(report.notes().doubts().toString().contains("one day only"))
+        .isEqualTo(verdict == Verdict.SAVES);
+    assertThat(report.notes().why().contains("full pool"))
+        .isEqualTo(verdict == Verdict.NOT_BOUND_BY_CPU);
     assertThat(report.replayed(Planned::likelySavedHoursPerWeek)).isNaN();
+  }
+
+  /** The load hardly varies, so a plan for the rate that it has served well needs over ten pods. */
+  @ParameterizedTest
+  @CsvSource({"0.005, NOT_BOUND_BY_CPU", "0.05, TOO_FEW"})
+  void noExtraReplicasAreCountedForAServiceAtATenthOfItsCpu(double cpuSeconds, Verdict verdict) {
+    IntToDoubleFunction load = step -> steady(step) * (step % DAY < DAY / 24 ? 1.3 : 1);
+    ServiceReport report =
+        report(
+            pods(load)
+                .with(Usage.CORES, step -> cpuSeconds * load.applyAsDouble(step))
+                .with(Usage.FAILED_SHARE, step -> step % DAY < DAY / 24 ? 0.1 : 1e-4),
+            Double.NaN);
+
+    assertThat(report.verdict()).isEqualTo(verdict);
+    assertThat(
+            FleetReport.of(Optional.empty(), ReportOptions.of(PERIOD), 1, List.of(report))
+                .totals()
+                .extra()
+                .services())
+        .isEqualTo(verdict == Verdict.TOO_FEW ? 1 : 0);
   }
 }
