@@ -3,6 +3,7 @@ package io.productify.optimizer.adapters.prometheus;
 import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.source.Selector;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +61,8 @@ final class ConventionFinder {
     Uni<List<ConventionSearch.Sighting>> past =
         last != null && last.expiry().ageSeconds(now) < STEP_SECONDS
             ? Uni.createFrom().item(List.of())
-            : inPast(client, search(client, one), quarters(settings.windowAt(now)));
+            : inPast(
+                client, search(client, one), quarters(settings.windowAt(now)), PromQl::selector);
     return Uni.combine()
         .all()
         .unis(past, atPresent(client, one, now))
@@ -151,8 +153,9 @@ final class ConventionFinder {
   }
 
   /**
-   * Returns a load with the conventions of a history. Only one that never lasts for a quarter of an
-   * hour needs all points of a day or more.
+   * Returns a load with the conventions of a history. The store evaluates dozens of selectors at
+   * each point, also where it has no samples, so a day or more is searched at each quarter of an
+   * hour. Only if that finds nothing, all samples between these points count.
    */
   static Uni<Load> within(QueryApi client, Load load, TimeGrid grid) {
     ConventionSearch search =
@@ -161,17 +164,26 @@ final class ConventionFinder {
       return Uni.createFrom().item(load);
     }
     Duration length = Duration.ofSeconds(grid.endEpochSecond() - grid.startEpochSecond());
-    Uni<List<ConventionSearch.Sighting>> inAll = inPast(client, search, grid);
+    TimeGrid quarters = quarters(grid);
+    TimeGrid upToTheEnd = quarters.part(0, quarters.length() + 1);
     return (grid.stepSeconds() >= STEP_SECONDS || length.toDays() == 0
-            ? inAll
-            : inPast(client, search, quarters(grid))
-                .flatMap(used -> used.isEmpty() ? inAll : Uni.createFrom().item(used)))
+            ? inPast(client, search, grid, PromQl::selector)
+            : inPast(client, search, quarters, PromQl::selector)
+                .flatMap(
+                    used ->
+                        used.isEmpty()
+                            ? inPast(
+                                client,
+                                search,
+                                upToTheEnd,
+                                series -> PromQl.last(series, STEP_SECONDS, 0))
+                            : Uni.createFrom().item(used)))
         .map(used -> load.with(search.narrowed(used), load.spans()));
   }
 
   private static Uni<List<ConventionSearch.Sighting>> inPast(
-      QueryApi client, ConventionSearch search, TimeGrid grid) {
-    ListQuery<List<ConventionSearch.Sighting>> query = search.ofPast(grid);
+      QueryApi client, ConventionSearch search, TimeGrid grid, Function<Selector, String> samples) {
+    ListQuery<List<ConventionSearch.Sighting>> query = search.ofPast(grid, samples);
     return client
         .range(search.load().counterNames(), query.named(), grid)
         .map(answer -> query.split().apply(answer).get(0));

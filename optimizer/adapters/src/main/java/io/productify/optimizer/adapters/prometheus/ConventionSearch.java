@@ -5,6 +5,7 @@ import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.LoadSource.Convention;
+import io.productify.optimizer.load.source.Selector;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -90,25 +91,30 @@ record ConventionSearch(SourceQueries load, List<SourceSeries> candidates) {
                     .map(SourceSeries::nameLabel)
                     .filter(label -> load.dialect().dottedLabels() || !label.contains(".")))
             .toList();
-    return query(labels, this::atPresent);
+    return query(labels, PromQl::selector, this::atPresent);
   }
 
-  /** Returns the queries for the points of a grid. */
-  ListQuery<List<Sighting>> ofPast(TimeGrid grid) {
-    return query(List.of(), series -> inPast(series, grid));
+  /**
+   * Returns the queries for the points of a grid.
+   *
+   * @param samples writes the expression of the samples that count at a point
+   */
+  ListQuery<List<Sighting>> ofPast(TimeGrid grid, Function<Selector, String> samples) {
+    return query(List.of(), samples, series -> inPast(series, grid));
   }
 
   /**
    * @param used finds the used candidates from the series of each
    */
   private ListQuery<List<Sighting>> query(
-      List<String> labels, Function<List<List<SampleSeries>>, Collection<Integer>> used) {
+      List<String> labels,
+      Function<Selector, String> samples,
+      Function<List<List<SampleSeries>>, Collection<Integer>> used) {
     Map<String, String> named = new LinkedHashMap<>();
     for (int i = 0; i < candidates.size(); i++) {
       SourceSeries each = candidates.get(i);
       String series =
-          PromQl.eitherForm(
-              load.withAllRequests(each.presence()), Dialect.NEWEST, PromQl::selector);
+          PromQl.eitherForm(load.withAllRequests(each.presence()), Dialect.NEWEST, samples);
       named.put(
           QUERY + i,
           "count %s (label_replace(%s,\"%s\",\"1\",\"pod\",\".+\"))"
@@ -121,7 +127,7 @@ record ConventionSearch(SourceQueries load, List<SourceSeries> candidates) {
               .filter(any -> load.dialect().nativeHistograms())
               .map(load::withAllRequests)
               .distinct()
-              .map(histogram -> each.grouping().aggregate("count", PromQl.selector(histogram)))
+              .map(histogram -> each.grouping().aggregate("count", samples.apply(histogram)))
               .collect(Collectors.joining(" or "));
       if (!histograms.isEmpty()) {
         named.put(NATIVE + i, histograms);

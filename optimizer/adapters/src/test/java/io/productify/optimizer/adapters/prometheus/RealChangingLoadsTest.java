@@ -69,6 +69,9 @@ class RealChangingLoadsTest {
     proxies(series);
     flushed(series);
     idle(series);
+    series.series(
+        OLD_NAME + "_count{job=brief,instance=i}",
+        ago -> ago <= 240 ? 1e6 - 100.0 * ago : Double.NaN);
     series.to(prometheus);
     vertx = Vertx.vertx();
   }
@@ -264,6 +267,18 @@ class RealChangingLoadsTest {
   @ValueSource(strings = {"http:relabelled", "http:family", "traefik:routers", "istio:moving"})
   void neitherASiblingNorASecondPlaceOfCountingAddsToTheLoad(String load) {
     assertThat(newest(read(load, 0).window())).isCloseTo(100, within(1e-3));
+  }
+
+  /** It has no sample at any quarter of an hour. */
+  @Test
+  void theHistoryOfADayHasALoadThatIsFourMinutesOld() {
+    MetricsWindow history =
+        source
+            .rates(target("otel:brief"), TimeGrid.endingAt(NOW, 60, 1500))
+            .toCompletableFuture()
+            .join();
+
+    assertThat(newest(history)).isCloseTo(100, within(1e-3));
   }
 
   @Test
