@@ -67,7 +67,8 @@ final class Batches<Q, R> {
     record Refused<R>() implements Read<R> {}
 
     /**
-     * The members fail too, because an overloaded store needs fewer queries and not more.
+     * The members fail too, because an overloaded store needs fewer queries and not more. After a
+     * timeout that holds only for those that have asked.
      *
      * @param ofBatch whether the store has answered other queries meanwhile
      */
@@ -166,6 +167,10 @@ final class Batches<Q, R> {
             .thenApply(
                 read -> {
                   resize(batch, read);
+                  if (read instanceof Read.Failed<R> failed
+                      && QueryFailure.isLate(failed.cause())) {
+                    release(batch, step);
+                  }
                   return read;
                 });
     for (int i = 0; i < batch.size(); i++) {
@@ -173,6 +178,13 @@ final class Batches<Q, R> {
       batch.get(i).resultStep = step;
       batch.get(i).result = results.thenCompose(read -> resultOf(read, index));
     }
+  }
+
+  /** A store that was busy for a moment may answer by the time that the other members ask. */
+  private synchronized void release(List<Member> batch, long step) {
+    batch.stream()
+        .filter(member -> member.resultStep == step && member.cohort.step() < step)
+        .forEach(member -> member.resultStep = Long.MIN_VALUE);
   }
 
   private CompletableFuture<Optional<R>> resultOf(Read<R> read, int index) {

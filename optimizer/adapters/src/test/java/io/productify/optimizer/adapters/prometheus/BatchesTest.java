@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -21,6 +22,7 @@ class BatchesTest implements Batches.Reader<String, String> {
 
   private int refusedFrom = Integer.MAX_VALUE;
   private boolean overloaded;
+  private CompletableFuture<Batches.Read<String>> pending;
 
   @Override
   public Object kind(String question) {
@@ -40,6 +42,9 @@ class BatchesTest implements Batches.Reader<String, String> {
   @Override
   public CompletionStage<Batches.Read<String>> read(List<String> batch) {
     reads.add(batch);
+    if (pending != null) {
+      return pending;
+    }
     if (overloaded || !Collections.disjoint(batch, failing)) {
       return CompletableFuture.completedStage(
           new Batches.Read.Failed<>(new IllegalStateException("too slow"), !overloaded));
@@ -139,6 +144,20 @@ class BatchesTest implements Batches.Reader<String, String> {
       assertThat(reads).extracting(List::size).containsExactly(64);
       assertThat(batches.read("a7", step, "a7")).isCompletedExceptionally();
     }
+  }
+
+  @Test
+  void aTimeoutFailsOnlyThoseThatHaveWaitedForIt() {
+    ask(0, fleet(10));
+    pending = new CompletableFuture<>();
+    List<CompletableFuture<Optional<String>>> waiting =
+        fleet(3).stream().map(app -> batches.read(app, 1, app)).toList();
+    pending.complete(new Batches.Read.Failed<>(new TimeoutException(), false));
+    pending = null;
+
+    assertThat(waiting).allMatch(CompletableFuture::isCompletedExceptionally);
+    assertThat(ask(1, fleet(10))).isEqualTo(fleet(3));
+    assertThat(reads).containsExactly(fleet(10).subList(3, 10));
   }
 
   @Test
