@@ -15,6 +15,8 @@ import java.io.UncheckedIOException;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import org.openqa.selenium.Keys;
 
 /** An optimizer with recorded load, and a browser with its console. */
@@ -29,10 +31,19 @@ final class ConsoleStage implements AutoCloseable {
   private final Scene scene;
 
   ConsoleStage(String name) {
+    this(name, Map.of());
+  }
+
+  /**
+   * @param more further variables of the optimizer
+   */
+  ConsoleStage(String name, Map<String, String> more) {
     scene = new Scene(Parts.fromSystemProperties(), name);
     try {
       clock = new PlayedClock(scene, Instant.parse("2026-01-14T07:30:00Z"));
-      optimizer = OptimizerService.start(scene, TOKEN, clock.settings(STEP));
+      Map<String, String> settings = new HashMap<>(clock.settings(STEP));
+      settings.putAll(more);
+      optimizer = OptimizerService.start(scene, TOKEN, settings);
       browser = scene.own(Browser.start(scene.path("pictures")));
     } catch (RuntimeException e) {
       scene.close();

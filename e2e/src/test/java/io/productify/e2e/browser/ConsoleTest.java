@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -33,12 +34,12 @@ class ConsoleTest {
 
   @BeforeAll
   static void start() {
-    stage = new ConsoleStage("console");
+    stage = new ConsoleStage("console", Map.of("OPTIMIZER_RECORDING_APPLICATIONS", "bookshop"));
     browser = stage.browser;
     List<ObjectNode> requests =
         List.of(
             promising("bookshop").put("max_replicas", 5),
-            promising("diurnal"),
+            paused(promising("diurnal")),
             promising("search").put("min_replicas", 3),
             ConsoleStage.request("web", "idle", 0).put("min_replicas", 0),
             ConsoleStage.request("", "held", 4).put("engine", "hold"));
@@ -55,6 +56,11 @@ class ConsoleTest {
         .putObject("overrides")
         .put("service_level", 99.9)
         .put("requests_per_second_per_replica", 100);
+    return request;
+  }
+
+  private static ObjectNode paused(ObjectNode request) {
+    request.withObject("/overrides").put("pause_scale_down", "2026-01-15T08:00:00Z");
     return request;
   }
 
@@ -96,6 +102,18 @@ class ConsoleTest {
         .as("no red")
         .isEqualTo(!status.equals("Short"));
     assertThat(browser.complaints()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"bookshop, false", "diurnal, true"})
+  void aPageSaysIfItsApplicationIsPausedAndIfItIsNotRecorded(String app, boolean both) {
+    stage.open("#/web/" + app, WIDE, 1900);
+    browser.awaitText("#headline", app);
+
+    assertThat(browser.text("#headline").contains("is paused until 2026-01-15 08:00 UTC"))
+        .isEqualTo(both);
+    assertThat(browser.text("#recording").contains("is not being recorded")).isEqualTo(both);
+    browser.picture("notices-" + app);
   }
 
   @Test

@@ -96,6 +96,32 @@ class WorkloadsTest {
     assertThat(ahead).as("ready pods of each second: %s", ready).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({"up, 1, 35", "down, 4, 4"})
+  void aPauseKeepsTheCountUntilItEnds(String direction, int count, int rate) {
+    String name = "paused-" + direction;
+    String pause = "pause_scale_" + direction;
+    Workload shop = cluster.deployment(name).create(count, 0).awaitReady(count);
+    cluster.mesh.load(shop, time -> rate);
+    shop.autoscale(
+        promise(name, "learn_capacity: false, %s: '2999-01-01T00:00:00Z'".formatted(pause)));
+
+    shop.awaitStatus(
+        status ->
+            status
+                .toString()
+                .matches(
+                    ".*(the load needs|fail|slow|as long).*Scale-%s is paused until 2999.*"
+                        .formatted(direction)));
+    assertThat(cluster.plane.scales(shop)).isEmpty();
+
+    cluster.api.patch(
+        shop.resource(),
+        "{'spec':{'load':{'parameters':{'%s':'2020-01-01T00:00:00Z'}}}}".formatted(pause));
+    Await.until(
+        "the change", () -> direction.equals("up") ? shop.ready() > count : shop.ready() < count);
+  }
+
   @Test
   void namesakesInTwoNamespacesHaveTheirOwnLoadAndBudget() {
     List<Workload> carts = new ArrayList<>();

@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -105,6 +106,42 @@ class NomadStandTest {
         .allMatch(
             order -> isPlanned(order) || isCapped(order) || order.reason().contains("holding"));
     assertThat(applications(load)).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"up, 1, 38", "down, 6, 4"})
+  void aPauseKeepsTheCountUntilItEnds(String direction, int count, int rate) {
+    String name = "paused-" + direction;
+    Function<String, JobFile> until =
+        end ->
+            JobFile.of(
+                name,
+                count,
+                REPLICA,
+                POLICIES.of(
+                    POLICIES.promise(
+                        "traefik:%s@nomad".formatted(name),
+                        "pause_scale_%s = \"%s\"".formatted(direction, end))));
+    Job job = stand.run(until.apply("2999-01-01T00:00:00Z"));
+    try (Visitors visitors = new Visitors(stand, job, rate)) {
+      Await.until("a plan", () -> !applications("traefik:%s@nomad".formatted(name)).isEmpty());
+      Await.until(
+          "a change that is paused",
+          () ->
+              stand
+                  .askOptimizer("/applications/-/%s@nomad".formatted(name))
+                  .toString()
+                  .matches(
+                      ".*(the load needs|fail|slow|as long).*Scale-%s is paused until 2999.*"
+                          .formatted(direction)));
+      assertThat(job.count()).isEqualTo(count);
+      assertThat(job.orders()).isEmpty();
+
+      stand.run(until.apply("2020-01-01T00:00:00Z"));
+      Await.until(
+          "the change", () -> direction.equals("up") ? job.count() > count : job.count() < count);
+      visitors.awaitAllServed();
+    }
   }
 
   private static boolean isPlanned(Order order) {

@@ -166,6 +166,30 @@ class ServicesTest {
   }
 
   @Test
+  void aPauseOfScaleUpsAndThenOneOfScaleDownsKeepTheCountUntilTheyEnd() {
+    swarm.create(
+        "paused",
+        LOADED
+            + "+policy=quick +max_replicas=2 +scale_up_cpu_avg=20 +scale_down_cpu=10 +pause_scale_up=2999-01-01T00:00:00Z");
+    Load load = load("paused");
+    daemon.until(
+        "paused",
+        row -> row.text("why").matches(".*Scale-up is paused until 2999.*reactive: \\+1.*"));
+    assertThat(daemon.cycles("paused", 2)).allMatch(row -> row.number("count") == 1);
+
+    update(
+        "--label-add swarmctl.pause_scale_up=2020-01-01T00:00:00Z --label-add swarmctl.pause_scale_down=true paused");
+    swarm.awaitRunning("paused", 2);
+    load.close();
+    daemon.until(
+        "paused", row -> row.text("why").matches(".*Scale-down is paused.*reactive: -1.*"));
+    assertThat(daemon.cycles("paused", 2)).allMatch(row -> row.number("count") == 2);
+
+    update("--label-rm swarmctl.pause_scale_down paused");
+    swarm.awaitRunning("paused", 1);
+  }
+
+  @Test
   void aChangedLabelActsAndAScaleChangesNothingButTheCount() {
     swarm.create(
         "tuned",
