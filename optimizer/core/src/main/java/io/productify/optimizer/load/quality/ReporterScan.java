@@ -242,8 +242,8 @@ final class ReporterScan {
   }
 
   private boolean isStarting(long at, int measured) {
-    boolean proven = now.oneEach && now.expected >= MIN_TO_PROVE_ONE_EACH;
-    long seconds = Math.max(proven ? START_SECONDS : 0, memorySeconds() - grid.stepSeconds());
+
+    long seconds = Math.max(now.oneEach ? START_SECONDS : 0, memorySeconds() - grid.stepSeconds());
     return measured < now.sharing
         && (at < now.addedEpochSecond + seconds || (now.oneEach && now.sharing > now.running));
   }

@@ -8,6 +8,7 @@ import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.Arrays;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +37,24 @@ class LoadImputationTest {
     }
 
     assertThat(imputed.window().median(Series.REQUEST_RATE, 1)).as(name).contains(load);
+  }
+
+  /**
+   * The series of the new replica begins as that of the old one is lost, so one reporter remains.
+   */
+  @Test
+  void aLoadThatHalvesAsASecondReplicaComesIsInDoubt() {
+    int[] counts = new int[POINTS];
+    Arrays.fill(counts, 1);
+    Reporters reporters = new Reporters(counts, false, 4);
+    LoadImputation.Imputed imputed = LoadImputation.NEW.impute(window(0, 45), reporters, 1);
+
+    for (int step = 1; step <= 10; step++) {
+      imputed = imputed.next().impute(window(step, 45), reporters, 2);
+    }
+
+    assertThat(imputed.window().median(Series.REQUEST_RATE, 1)).contains(90.0);
+    assertThat(imputed.window().quality().doubt()).contains("new replicas may not be measured yet");
   }
 
   private static MetricsWindow window(int steps, double sum) {
