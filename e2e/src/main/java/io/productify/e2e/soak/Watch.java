@@ -55,7 +55,8 @@ final class Watch {
       boolean falls = before != null && count < before;
       double load = app.load(now);
       if (!falls) {
-        load = Math.min(load, app.load(seconds.element()));
+        // The load may have passed its trough in that time.
+        load = seconds.stream().mapToDouble(app::load).reduce(load, Math::min);
       }
       if (count < Application.needed(load)) {
         journal.fail(
