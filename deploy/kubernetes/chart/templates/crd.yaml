@@ -122,7 +122,7 @@ spec:
                       minLength: 1
                       maxLength: 2048
                     serviceLevel:
-                      description: Percent of the requests that must be good, of the items that must be done within maxWait, or of the work that must stay below the CPU ceiling.
+                      description: Percent of the requests that must be good, of the items that must be done within maxWait, of the first tokens of a model that must be on time, or of the work that must stay below the CPU ceiling.
                       type: number
                       minimum: 1
                       # The message of maximum would round this limit.

@@ -52,11 +52,14 @@ def before_call(context, case, kwargs):
         wait = overrides.get("max_wait")
         if not isinstance(wait, bool) and wait in range(1, 7201):
             del overrides["max_wait"]
-        # A valid utilization or concurrency still needs a load and a service level that fit.
+        # A valid utilization, token latency or concurrency still needs a load and a service level that fit.
         for key in ("max_cpu_utilization", "target_cpu_utilization"):
             percent = overrides.get(key)
             if type(percent) in (int, float) and 1 <= percent <= 10000:
                 del overrides[key]
+        between = overrides.get("inter_token_latency_ms")
+        if type(between) in (int, float) and 0 < between <= 1000000:
+            del overrides["inter_token_latency_ms"]
         slots = overrides.get("concurrency_per_replica")
         if type(slots) in (int, float) and 1 <= slots <= 1000000 and slots == int(slots):
             del overrides["concurrency_per_replica"]

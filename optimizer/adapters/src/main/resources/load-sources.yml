@@ -367,6 +367,46 @@ grpc:
 
 # Queues. Their load is the items that arrive: those that are done, and the growth of the backlog.
 
+# Model servers. A request counts at its first token, whose time is the response time.
+vllm:
+  sees: [waiting]
+  per_replica: true
+  conventions:
+    - name_labels: [model_name]
+      scope_labels: [namespace]
+      requests: vllm:time_to_first_token_seconds_count
+      errors: vllm:request_success_total{finished_reason="error"}
+      histogram: vllm:time_to_first_token_seconds
+      model:
+        prompt_tokens: vllm:prompt_tokens_by_source_total{source="local_compute"}
+        generated_tokens: vllm:generation_tokens_total
+        token_time: vllm:inter_token_latency_seconds
+        waiting: vllm:num_requests_waiting
+        running: vllm:num_requests_running
+        cache: vllm:kv_cache_usage_perc
+        rejected: vllm:admission_rejections_total
+        first_token_seconds: 2.5
+
+sglang:
+  sees: [waiting]
+  per_replica: true
+  conventions:
+    # Without streaming the first output comes after many tokens, so only streams are judged. Each
+    # rank of a replica may repeat the scheduler's series, and those without a priority are totals.
+    - name_labels: [model_name]
+      scope_labels: [namespace]
+      requests: sglang:time_to_first_token_seconds_count{is_streaming!~"[Ff]alse"}
+      errors: sglang:num_aborted_requests_total
+      histogram: sglang:time_to_first_token_seconds{is_streaming!~"[Ff]alse"}
+      model:
+        prompt_tokens: sglang:realtime_tokens_total{mode="prefill_compute",tp_rank=~"0|",pp_rank=~"0|",priority=""}
+        generated_tokens: sglang:realtime_tokens_total{mode="decode",tp_rank=~"0|",pp_rank=~"0|",priority=""}
+        token_time: sglang:inter_token_latency_seconds
+        waiting: sglang:num_queue_reqs{tp_rank=~"0|",pp_rank=~"0|",priority=""}
+        running: sglang:num_running_reqs{tp_rank=~"0|",pp_rank=~"0|",priority=""}
+        cache: sglang:token_usage{tp_rank=~"0|",pp_rank=~"0|",priority=""}
+        first_token_seconds: 2
+
 rabbitmq:
   conventions:
     # From /metrics/per-object. This backlog includes prefetched items, and these counters outlive a connection.

@@ -23,8 +23,17 @@ record LabelledSpec(PodAutoscaler scaler, Wishes wishes) {
   private static final String OFF = "off";
   private static final double DEFAULT_SERVICE_LEVEL = 99.9;
 
-  /** The shipped sources beside which no CPU is read: queues, and series without errors. */
-  private static final String WITHOUT_CPU = "(default|rabbitmq|nats|kafka|sidekiq|celery):.*";
+  /**
+   * The shipped sources beside which no CPU is read: queues, model servers, and series without
+   * errors.
+   */
+  private static final String WITHOUT_CPU =
+      "(default|rabbitmq|nats|kafka|sidekiq|celery|vllm|sglang):.*";
+
+  /** The service level of model servers is the share of first tokens on time. */
+  private static final String OF_A_MODEL = "(vllm|sglang):.*";
+
+  private static final double MODEL_SERVICE_LEVEL = 99;
 
   /** The limits of the resource's schema. */
   private static final double HIGHEST_SERVICE_LEVEL = 99.999;
@@ -70,7 +79,7 @@ record LabelledSpec(PodAutoscaler scaler, Wishes wishes) {
   Json with(ChosenLoad chosen) {
     Target target = scaler.target();
     int max = Math.max(1, Math.min(MAX_REPLICAS, scaler.max()));
-    double serviceLevel = serviceLevel();
+    double serviceLevel = serviceLevel(chosen.fields().text("name"));
     Json load =
         wishes.maxWait().isEmpty() ? chosen.fields() : chosen.fields().with("maxWait", maxWait());
     return Json.of(
@@ -121,10 +130,10 @@ record LabelledSpec(PodAutoscaler scaler, Wishes wishes) {
     return wishes.load();
   }
 
-  private double serviceLevel() {
+  private double serviceLevel(String load) {
     String text = wishes.serviceLevel();
     if (text.isEmpty()) {
-      return DEFAULT_SERVICE_LEVEL;
+      return load.matches(OF_A_MODEL) ? MODEL_SERVICE_LEVEL : DEFAULT_SERVICE_LEVEL;
     }
     double level = text.matches("\\d{1,2}(\\.\\d+)?") ? Double.parseDouble(text) : 0;
     if (level < 1 || level > HIGHEST_SERVICE_LEVEL) {

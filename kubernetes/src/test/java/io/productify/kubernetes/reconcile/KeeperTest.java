@@ -65,6 +65,7 @@ class KeeperTest {
     "istio:shop, '', true",
     "micrometer:shop, '', true",
     "default:shop, '', false",
+    "vllm:chat, '', false",
     "rabbitmq:orders, '', false",
     "own-queue:orders, 2m, false"
   })
@@ -156,6 +157,14 @@ class KeeperTest {
         .isEqualTo(
             Json.parse(
                 "{name:'nginx:store',serviceLevel:99.5,parameters:{target_cpu_utilization:50}}"));
+  }
+
+  @Test
+  void modelServersGetTheUsualSloOfFirstTokens() {
+    cluster.ofWorkload = new Wishes("", "", "vllm:chat", "");
+
+    assertThat(specs().get(0).at("load"))
+        .isEqualTo(Json.parse("{name:'vllm:chat',serviceLevel:99.0}"));
   }
 
   @Test

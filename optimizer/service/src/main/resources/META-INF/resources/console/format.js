@@ -57,11 +57,11 @@ export let unit = 'requests';
 /** The same for a rate; CPU is one already. */
 export let rateUnit = 'requests/s';
 
-/** @param {{ queue?: object, cpu?: { unit: string } }} page */
-export function chooseUnit({ queue, cpu }) {
+/** @param {{ queue?: object, cpu?: object, unit?: string }} page */
+export function chooseUnit({ queue, cpu, unit: ofLoad }) {
   const counts = queue ? 'items' : 'requests';
   unit = cpu ? 'cpu' : counts;
-  rateUnit = cpu ? cpu.unit : `${counts}/s`;
+  rateUnit = ofLoad ?? `${counts}/s`;
 }
 
 export const rate = (value) => `${number(value)} ${rateUnit}`;

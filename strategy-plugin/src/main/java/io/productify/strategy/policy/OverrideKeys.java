@@ -35,6 +35,7 @@ final class OverrideKeys {
           "two_stream",
           "requests_per_second_per_replica",
           "concurrency_per_replica",
+          "inter_token_latency_ms",
           "replica_matchers",
           "latency_ms",
           "capacity_per_replica",

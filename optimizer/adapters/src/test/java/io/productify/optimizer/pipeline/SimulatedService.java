@@ -106,20 +106,23 @@ final class SimulatedService implements AutoCloseable {
     this.store = store;
     this.load = load;
     this.source = source(store, vertx, SeriesSettings.defaults());
+    this.pipeline = pipeline(source);
+    add(replicas, 3 * 86_400 * 100);
+  }
+
+  static PlanningPipeline pipeline(PrometheusMetricsSource source) {
     ExactEngine engine = new ExactEngine();
     FitListener deaf = new FitListener() {};
-    this.pipeline =
-        Pipelines.pipeline(
-            Pipelines.sources(
-                source,
-                new HistoryMemory(source, new HistorySettings(3, 300, 600), 1),
-                name -> LocalCalendar.UTC),
-            new LoadForecaster(
-                new FitCache(new EnsembleFitter(ForecastSettings.DEFAULT), 1, deaf, () -> 0), deaf),
-            Pipelines.deciders(
-                List.of(engine), engine, Pipelines.committer(Mode.SERVE, new RecordingListener())),
-            Runnable::run);
-    add(replicas, 3 * 86_400 * 100);
+    return Pipelines.pipeline(
+        Pipelines.sources(
+            source,
+            new HistoryMemory(source, new HistorySettings(3, 300, 600), 1),
+            name -> LocalCalendar.UTC),
+        new LoadForecaster(
+            new FitCache(new EnsembleFitter(ForecastSettings.DEFAULT), 1, deaf, () -> 0), deaf),
+        Pipelines.deciders(
+            List.of(engine), engine, Pipelines.committer(Mode.SERVE, new RecordingListener())),
+        Runnable::run);
   }
 
   static PrometheusMetricsSource source(RealPrometheus store, Vertx vertx, SeriesSettings series) {

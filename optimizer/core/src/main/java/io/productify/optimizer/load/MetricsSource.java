@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -31,6 +32,14 @@ public interface MetricsSource {
 
   default boolean isQueue(ScalingTarget target) {
     return false;
+  }
+
+  /**
+   * Returns the default limit of the time to the first token; empty unless the load is that of
+   * model servers.
+   */
+  default OptionalDouble firstTokenSeconds(ScalingTarget target) {
+    return OptionalDouble.empty();
   }
 
   /**

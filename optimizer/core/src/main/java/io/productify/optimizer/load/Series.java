@@ -105,7 +105,34 @@ public enum Series {
   /** The containers that have just been restarted, or killed for their memory. */
   RESTARTS,
   /** The replicas that have served, and have become unready although nobody removes them. */
-  UNREADY_REPLICAS;
+  UNREADY_REPLICAS,
+
+  /**
+   * The prompt tokens that are computed and the tokens that are generated, per second. This and the
+   * next ones come only with model servers.
+   */
+  COMPUTED_TOKENS,
+
+  /** The generated tokens alone, per second. */
+  GENERATED_TOKENS,
+
+  /** The first tokens per second, from the same scrapes as the other tokens. */
+  FIRST_TOKENS,
+
+  /** The mean seconds between two tokens of a response. */
+  TOKEN_TIME,
+
+  /** The requests that wait for a slot, in all replicas. */
+  WAITING_REQUESTS,
+
+  /** The requests per second that full replicas do not take. */
+  REJECTED_REQUESTS,
+
+  /** The requests in the batch of the busiest replica. */
+  MOST_RUNNING,
+
+  /** The used share of the key-value cache, summed over the replicas. */
+  USED_CACHE;
 
   private final Optional<Weight> weight;
   private final List<Metric> metrics;

@@ -5,6 +5,7 @@ import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.learn.queue.QueueState;
+import io.productify.optimizer.learn.resource.ModelCapacity;
 import io.productify.optimizer.plan.engine.EngineRegistry.EngineRoute;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.engine.PlanPrice;
@@ -244,6 +245,16 @@ public record Decision(
   /** Returns the CPU, if that is the load. */
   public Optional<CpuFigures> cpu() {
     return load.flatMap(expected -> expected.lesson().need().cpu());
+  }
+
+  /** Returns the capacity of a replica, if the load is that of model servers. */
+  public Optional<ModelCapacity> model() {
+    return load.flatMap(expected -> expected.lesson().need().model());
+  }
+
+  /** Returns the unit of the load; empty if none was read. */
+  public Optional<String> unit() {
+    return load.map(expected -> expected.lesson().need().unit());
   }
 
   /** Returns the errors, the slowness or the backlog that the plan answers. */

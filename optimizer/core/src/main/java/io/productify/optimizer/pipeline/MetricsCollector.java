@@ -85,6 +85,14 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
 
   private record LoadReading(CollectedLoad load, Measurements next) {}
 
+  /** Returns a context with the defaults that only the source of its load knows. */
+  PlanningContext withDefaultsOfTheLoad(PlanningContext context) {
+    return sources.windows().firstTokenSeconds(context.target()).stream()
+        .mapToObj(context::forFirstTokens)
+        .findAny()
+        .orElse(context);
+  }
+
   /** If the load cannot be read, the stage fails at once, without waiting for the other reads. */
   CompletionStage<CollectedMetrics> collectMetrics(
       PlanningContext context, ApplicationState state) {

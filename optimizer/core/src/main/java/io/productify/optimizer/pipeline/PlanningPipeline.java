@@ -41,7 +41,8 @@ public record PlanningPipeline(
    */
   public CompletionStage<Decision> plan(
       PlanningContext asked, UnaryOperator<ApplicationState> loaded) {
-    PlanningContext context = resolver.withPolicy(committer.inMode(asked));
+    PlanningContext context =
+        collector.withDefaultsOfTheLoad(resolver.withPolicy(committer.inMode(asked)));
     context.begin(Stage.METRICS);
     return committer
         .load(context)

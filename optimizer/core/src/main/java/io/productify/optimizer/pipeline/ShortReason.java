@@ -1,7 +1,6 @@
 package io.productify.optimizer.pipeline;
 
 import io.productify.optimizer.learn.capacity.Capacity;
-import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.load.source.Orchestrator;
@@ -11,6 +10,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.learning.Incident;
 import io.productify.optimizer.plan.learning.RequestNeed;
 import io.productify.optimizer.plan.reason.Figures;
+import io.productify.optimizer.plan.reason.ModelReason;
 import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
@@ -181,7 +181,9 @@ public final class ShortReason {
         || (decision.request().reported().assist().isPresent() && count <= running)) {
       return Cause.NOT_SCALED;
     }
-    return decision.queue().isPresent() ? Cause.CATCHING_UP : Cause.TRIAL;
+    return decision.queue().isPresent() || decision.model().isPresent()
+        ? Cause.CATCHING_UP
+        : Cause.TRIAL;
   }
 
   private Named cause() {
@@ -258,10 +260,7 @@ public final class ShortReason {
   private String loadNow() {
     return rounded(decision.load().orElseThrow().collected().load().latest())
         + " "
-        + decision
-            .cpu()
-            .map(CpuFigures::unit)
-            .orElse(decision.queue().isPresent() ? "items/s" : "requests/s");
+        + decision.unit().orElseThrow();
   }
 
   private Named load(PlanProblem problem) {
@@ -296,6 +295,9 @@ public final class ShortReason {
   }
 
   private Named serves(PlanProblem problem) {
+    if (decision.model().isPresent()) {
+      return named(Cause.MEASURED, loadNow(), ModelReason.utilization(decision.model().get()));
+    }
     if (decision.cpu().isPresent()) {
       return named(Cause.CEILING, loadNow(), rounded(decision.cpu().get().ceiling().cores()));
     }

@@ -70,6 +70,11 @@ public record ApplicationBody(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CapacityBody capacity,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BacklogBody queue,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CpuBody cpu,
+    @Schema(
+            description = "That of all loads and capacities here. Missing if no load was read.",
+            enumeration = {"requests/s", "items/s", "tokens/s", "cores", "GHz"})
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable String unit,
     double rateLimited,
     List<String> blindSpots,
     List<EventBody> events,
@@ -181,6 +186,7 @@ public record ApplicationBody(
         view.flatMap(ApplicationView::capacity).map(CapacityBody::of).orElse(null),
         view.flatMap(told -> told.counting().queue()).map(BacklogBody::of).orElse(null),
         view.flatMap(told -> told.counting().cpu()).map(CpuBody::of).orElse(null),
+        view.flatMap(told -> told.counting().unit()).orElse(null),
         view.map(told -> told.counting().rateLimited()).orElse(0.0),
         view.map(told -> told.counting().blindSpots()).orElse(List.of()),
         view.stream().flatMap(told -> told.events(now).stream()).map(EventBody::of).toList(),

@@ -53,11 +53,47 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
           Parameter.CPU_WITNESS,
           Parameter.TWO_STREAM);
 
+  private static final List<Parameter> NOT_OF_MODELS =
+      List.of(
+          Parameter.REFUSALS_ARE_OVERLOAD,
+          Parameter.SEES_OVERLOAD,
+          Parameter.MAX_WAIT,
+          Parameter.REQUESTS_PER_SECOND_PER_REPLICA,
+          Parameter.CAPACITY_PER_REPLICA,
+          Parameter.REPLICA_MATCHERS,
+          Parameter.LEARN_CAPACITY,
+          Parameter.CPU_WITNESS,
+          Parameter.MAX_CPU_UTILIZATION,
+          Parameter.TARGET_CPU_UTILIZATION,
+          Parameter.TWO_STREAM);
+
   List<Violation> violations(PlanRequest request) {
     Map<Parameter, Object> typed = request.options().overrides();
     List<Violation> violations = new ArrayList<>();
     BiConsumer<Parameter, String> refuse =
         (parameter, why) -> violations.add(new Violation("overrides." + parameter.key(), why));
+    if (sources.firstTokenSeconds(request.target().identity().loadOrDefault()).isPresent()) {
+      NOT_OF_MODELS.stream()
+          .filter(typed::containsKey)
+          .forEach(
+              parameter ->
+                  refuse.accept(
+                      parameter,
+                      "has no effect on model servers, whose capacity is measured from their token time: remove it"));
+      Object level = typed.get(Parameter.SERVICE_LEVEL);
+      if (level != null
+          && (level.equals(0.0)
+              || !level.equals(typed.getOrDefault(Parameter.LATENCY_PERCENT, level)))) {
+        refuse.accept(
+            Parameter.SERVICE_LEVEL,
+            "is the same as latency_percent for model servers, and must be above 0: set only one of the two");
+      }
+      return violations;
+    }
+    if (typed.containsKey(Parameter.INTER_TOKEN_LATENCY_MS)) {
+      refuse.accept(
+          Parameter.INTER_TOKEN_LATENCY_MS, "needs model servers as the load, such as vllm:chat");
+    }
     if (request.target().isCpu()) {
       NOT_OF_CPU.stream()
           .filter(typed::containsKey)

@@ -32,7 +32,12 @@ class LoadSettingsTest {
       nats:orders     | service_level=99 max_wait=2m latency_ms=300       | overrides.latency_ms
       nats:orders     | service_level=99 max_wait=2m learn_capacity=false | overrides.learn_capacity
       nats:orders     | service_level=99 max_wait=2m two_stream=true      | overrides.two_stream
-      cpu             | max_cpu_utilization=80                            | ''
+      vllm:chat       | latency_ms=5000 latency_percent=95 inter_token_latency_ms=80 concurrency_per_replica=64 | ''
+          sglang:chat     | service_level=99 latency_percent=99               | ''
+          vllm:chat       | service_level=99.9 latency_percent=99             | overrides.service_level
+          vllm:chat       | requests_per_second_per_replica=2                 | overrides.requests_per_second_per_replica
+          traefik:shop    | service_level=99 inter_token_latency_ms=80        | overrides.inter_token_latency_ms
+          cpu             | max_cpu_utilization=80                            | ''
       cpu             | service_level=0                                   | overrides.service_level
       cpu             | requests_per_second_per_replica=10                | overrides.requests_per_second_per_replica
       cpu             | cpu_witness=false                                 | overrides.cpu_witness

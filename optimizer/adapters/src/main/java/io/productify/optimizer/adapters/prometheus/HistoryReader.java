@@ -7,12 +7,13 @@ import io.smallrye.mutiny.Uni;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jboss.logging.Logger;
 
 /**
- * Reads the request rate of days and weeks, in the background. A partial answer is a failure,
- * because a history is kept for an hour.
+ * Reads the request rate of days and weeks in the background; of model servers, the tokens. A
+ * partial answer is a failure, because a history is kept for an hour.
  *
  * <p>{@code rate} takes a counter that goes back for a restart, and its whole value for new
  * requests. So a rate that jumps while a counter goes back is missing.
@@ -46,14 +47,20 @@ final class HistoryReader {
 
   private static Uni<MetricsWindow> window(
       QueryApi client, Load load, TimeGrid grid, Dialect dialect) {
+    int span = Math.max(grid.stepSeconds(), load.spans().seconds());
     if (load.queries(dialect) instanceof CpuQueries cpu) {
-      int span = Math.max(grid.stepSeconds(), load.spans().seconds());
       return client
           .range(cpu.counterNames(), cpu.means(span), grid)
           .map(answer -> cpu.history(answer, grid));
     }
-    return read(client, load, grid, dialect)
-        .map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)));
+    Optional<ModelQueries> model = ModelQueries.of(load.queries(dialect));
+    Uni<double[]> read =
+        model.isPresent()
+            ? client
+                .range(model.get().load().counterNames(), model.get().tokens(span), grid)
+                .map(answer -> SampleSeries.sum(answer.requireWhole(), grid))
+            : read(client, load, grid, dialect);
+    return read.map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)));
   }
 
   static Uni<double[]> read(QueryApi client, Load asked, TimeGrid grid, Dialect dialect) {

@@ -14,6 +14,7 @@ import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.LoadSource.Convention;
 import io.productify.optimizer.load.source.LoadSource.ResponseTime;
+import io.productify.optimizer.load.source.ModelSeries;
 import io.productify.optimizer.load.source.Naming;
 import io.productify.optimizer.load.source.QueueSeries;
 import io.productify.optimizer.load.source.Selector;
@@ -58,7 +59,18 @@ public final class LoadSourceFile {
           "gauge",
           "unit",
           "ready",
-          "pool_size");
+          "pool_size",
+          "model");
+  private static final List<String> MODEL_KEYS =
+      List.of(
+          "prompt_tokens",
+          "generated_tokens",
+          "token_time",
+          "waiting",
+          "running",
+          "cache",
+          "rejected",
+          "first_token_seconds");
   private static final List<String> QUEUE_KEYS =
       List.of(
           "name_labels",
@@ -172,7 +184,8 @@ public final class LoadSourceFile {
         Optional.empty(),
         Optional.empty(),
         List.of(),
-        Optional.of(series));
+        Optional.of(series),
+        Optional.empty());
   }
 
   private static Optional<QueueSeries.Misfiling> misfiling(Map<?, ?> fields) {
@@ -198,7 +211,39 @@ public final class LoadSourceFile {
         Optional.ofNullable(fields.get("ready"))
             .map(gauge -> within("ready", () -> Selector.parse(text(gauge)).where(always))),
         each(fields, "pool_size", Selector::parse),
-        Optional.empty());
+        Optional.empty(),
+        Optional.ofNullable(fields.get("model"))
+            .map(
+                given ->
+                    within(
+                        "model",
+                        () -> {
+                          if (!perReplica
+                              || !fields.containsKey("histogram")
+                              || !fields.containsKey("errors")) {
+                            throw new IllegalArgumentException(
+                                "it needs per_replica, errors, and the histogram of first tokens");
+                          }
+                          return model(fields(given, MODEL_KEYS), always);
+                        })));
+  }
+
+  private static ModelSeries model(Map<?, ?> fields, List<LabelMatcher> always) {
+    Function<String, Selector> one =
+        key -> within(key, () -> Selector.parse(text(fields.get(key))).where(always));
+    if (!(fields.get("first_token_seconds") instanceof Number seconds)) {
+      throw new IllegalArgumentException(
+          "first_token_seconds must be a number above 0, was " + fields.get("first_token_seconds"));
+    }
+    return new ModelSeries(
+        one.apply("prompt_tokens"),
+        one.apply("generated_tokens"),
+        one.apply("token_time"),
+        one.apply("waiting"),
+        one.apply("running"),
+        Optional.of("cache").filter(fields::containsKey).map(one),
+        Optional.of("rejected").filter(fields::containsKey).map(one),
+        seconds.doubleValue());
   }
 
   private static Naming naming(Map<?, ?> fields, boolean perReplica) {

@@ -27,7 +27,14 @@ final class PackedWindow {
           Series.BUSY_WORKERS,
           Series.WARM_CPU,
           Series.MEASURED_REPLICAS,
-          Series.READY_REPLICAS);
+          Series.READY_REPLICAS,
+          Series.COMPUTED_TOKENS,
+          Series.GENERATED_TOKENS,
+          Series.FIRST_TOKENS,
+          Series.TOKEN_TIME,
+          Series.WAITING_REQUESTS,
+          Series.REJECTED_REQUESTS,
+          Series.MOST_RUNNING);
 
   /** The samples of a series up to its newest one. */
   private record Column(long startEpochSecond, float[] values) {}

@@ -14,9 +14,11 @@ record PoolQueries(SourceQueries load) {
   /** In a shorter time, chance would make one replica the busiest. */
   private static final int IMBALANCE_SECONDS = 120;
 
-  /** Returns those of a load; empty if its source sees an overload. */
+  /** Returns those of a load; empty if its source sees an overload, or is a model server. */
   static Optional<PoolQueries> of(LoadQueries load) {
-    return load instanceof SourceQueries queries && !queries.source().seesOverload()
+    return load instanceof SourceQueries queries
+            && !queries.source().seesOverload()
+            && queries.source().model().isEmpty()
         ? Optional.of(new PoolQueries(queries))
         : Optional.empty();
   }

@@ -114,6 +114,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
             Optional.empty(),
             Optional.empty(),
             List.of(),
+            Optional.empty(),
             Optional.empty());
     all.add(Map.entry(NamedLoad.DEFAULT, configured));
     return all;
@@ -174,12 +175,14 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
 
   private static FoundLoad countedBy(FoundLoad load, boolean perReplica, PrometheusAnswer answer) {
     if (!perReplica) {
-      return load.with(new FoundLoad.Counter(true, 0, pods(answer)));
+      return load.with(new FoundLoad.Counter(true, 0, pods(answer), false));
     }
     long instances =
         answer.series().stream().map(series -> series.label(INSTANCE)).distinct().count();
     return load.with(pods(answer))
-        .with(new FoundLoad.Counter(load.counter().seesOverload(), (int) instances));
+        .with(
+            new FoundLoad.Counter(
+                load.counter().seesOverload(), (int) instances, Set.of(), load.isOfAModel()));
   }
 
   private static Set<String> pods(PrometheusAnswer answer) {
@@ -382,7 +385,12 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
                               ? OptionalInt.empty()
                               : OptionalInt.of(spans.intervalSeconds()),
                           convention.queue().isPresent())
-                      .with(new FoundLoad.Counter(settings.sources().seesOverload(load), 0));
+                      .with(
+                          new FoundLoad.Counter(
+                              settings.sources().seesOverload(load),
+                              0,
+                              Set.of(),
+                              settings.sources().firstTokenSeconds(load).isPresent()));
                 }));
   }
 

@@ -16,6 +16,7 @@ import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -94,6 +95,11 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   @Override
   public boolean seesOverload(ScalingTarget target) {
     return settings.series().sources().seesOverload(target.identity().loadOrDefault());
+  }
+
+  @Override
+  public OptionalDouble firstTokenSeconds(ScalingTarget target) {
+    return settings.series().sources().firstTokenSeconds(target.identity().loadOrDefault());
   }
 
   @Override

@@ -330,6 +330,10 @@ final class SourceQueries implements LoadQueries {
 
   @Override
   public List<String> blindSpots() {
+    if (source.model().isPresent()) {
+      return List.of(
+          "a client that gives up before its first token is in no counter, and is estimated from the waiting requests");
+    }
     SourceSeries first = candidates().get(0);
     return (first.countsErrors() ? first.endings() : Endings.UNKNOWN).blindSpots();
   }

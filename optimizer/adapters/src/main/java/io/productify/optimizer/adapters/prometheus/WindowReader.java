@@ -221,6 +221,7 @@ final class WindowReader {
         .forEach((metric, text) -> queries.put(names.nameOf(metric), text));
     queries.putAll(ScrapedLoad.queries(ofLoad));
     PoolQueries.of(ofLoad).ifPresent(pool -> queries.putAll(pool.points()));
+    ModelQueries.of(ofLoad).ifPresent(model -> queries.putAll(model.points()));
     return queries;
   }
 
@@ -240,6 +241,10 @@ final class WindowReader {
     ScrapedLoad read =
         PoolQueries.of(load.queries(client.dialect()))
             .map(pool -> pool.addTo(counted, answer))
+            .or(
+                () ->
+                    ModelQueries.of(load.queries(client.dialect()))
+                        .map(model -> model.addTo(counted, answer)))
             .orElse(counted);
     return load.queries(client.dialect()) instanceof SourceQueries && load.target().refusalsApart()
         ? read.ofAccepted(answer, load.series())

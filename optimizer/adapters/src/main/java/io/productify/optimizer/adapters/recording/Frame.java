@@ -80,12 +80,19 @@ public record Frame(
               .get()
               .narrowedTo(target, context.request().options().policy()),
           new Source(
-              source.countsErrors(target), source.seesOverload(target), source.isQueue(target)));
+              source.countsErrors(target),
+              source.seesOverload(target),
+              source.isQueue(target),
+              source.firstTokenSeconds(target)));
     }
   }
 
   /** The traits of the source of the load. */
-  public record Source(boolean countsErrors, boolean seesOverload, boolean queue) {}
+  public record Source(
+      boolean countsErrors,
+      boolean seesOverload,
+      boolean queue,
+      OptionalDouble firstTokenSeconds) {}
 
   /**
    * The answers of the ports; each is empty if it was not asked for, or did not come.

@@ -23,7 +23,7 @@ final class Lines {
 
   /**
    * The version of the frames that this release writes. It rises with each change of their fields.
-   * Version 2 has the resources of the replicas.
+   * Version 2 has the resources of the replicas, and model servers.
    */
   static final int NEWEST_VERSION = 2;
 

@@ -120,6 +120,11 @@ record RecordedPorts(Frame.Settings settings, Frame.Readings readings)
   }
 
   @Override
+  public OptionalDouble firstTokenSeconds(ScalingTarget target) {
+    return settings.source().firstTokenSeconds();
+  }
+
+  @Override
   public boolean isQueue(ScalingTarget target) {
     return settings.source().queue();
   }

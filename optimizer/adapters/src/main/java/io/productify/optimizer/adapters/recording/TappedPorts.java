@@ -176,6 +176,11 @@ final class TappedPorts
   }
 
   @Override
+  public OptionalDouble firstTokenSeconds(ScalingTarget target) {
+    return real.windows().firstTokenSeconds(target);
+  }
+
+  @Override
   public boolean isQueue(ScalingTarget target) {
     return real.windows().isQueue(target);
   }

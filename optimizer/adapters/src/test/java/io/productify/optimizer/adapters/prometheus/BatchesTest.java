@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** A question is the name of its application, and its first letter is its kind. */
@@ -22,7 +23,7 @@ class BatchesTest implements Batches.Reader<String, String> {
 
   private int refusedFrom = Integer.MAX_VALUE;
   private boolean overloaded;
-  private CompletableFuture<Batches.Read<String>> pending;
+  private @Nullable CompletableFuture<Batches.Read<String>> pending;
 
   @Override
   public Object kind(String question) {

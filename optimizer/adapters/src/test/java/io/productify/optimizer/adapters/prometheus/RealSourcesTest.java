@@ -387,7 +387,7 @@ django_http_responses_total_by_status_total django_http_requests_latency_includi
     assertThat(LOADS.stream().map(load -> load.substring(0, load.indexOf(':'))).distinct())
         .containsExactlyElementsOf(
             LoadSourceFile.SHIPPED.stream()
-                .filter(each -> !each.isQueue())
+                .filter(each -> !each.isQueue() && each.model().isEmpty())
                 .map(LoadSource::name)
                 .toList());
   }

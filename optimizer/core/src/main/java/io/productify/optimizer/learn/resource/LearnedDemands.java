@@ -4,9 +4,13 @@ import io.productify.optimizer.learn.Checkpoint;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The estimates of all resources of an application. Immutable. */
-public record LearnedDemands(List<DemandEstimate> all) {
-  public static final LearnedDemands NONE = new LearnedDemands(List.of());
+/**
+ * The estimates of all resources of an application. Immutable.
+ *
+ * @param batching only for model servers
+ */
+public record LearnedDemands(List<DemandEstimate> all, Batching batching) {
+  public static final LearnedDemands NONE = new LearnedDemands(List.of(), Batching.UNKNOWN);
 
   /**
    * A resource that cannot be measured is waited for so long. Without series it is then forgotten.
@@ -15,6 +19,10 @@ public record LearnedDemands(List<DemandEstimate> all) {
 
   /** Demands within this factor are not worth saving again. */
   private static final double SAME_DEMAND = 1.25;
+
+  public LearnedDemands with(Batching next) {
+    return new LearnedDemands(all, next);
+  }
 
   public DemandEstimate of(String name) {
     return withKey(name.hashCode());
@@ -34,7 +42,8 @@ public record LearnedDemands(List<DemandEstimate> all) {
             .filter(known -> seen.stream().noneMatch(each -> each.key() == known.key()))
             .filter(known -> Math.abs(epochSecond - known.seenEpochSecond()) < MISSING_SECONDS);
     return new LearnedDemands(
-        Stream.concat(seen.stream().map(each -> each.seenAt(epochSecond)), missing).toList());
+        Stream.concat(seen.stream().map(each -> each.seenAt(epochSecond)), missing).toList(),
+        batching);
   }
 
   /** Tells whether a resource that was measured is missing now, or has lately been full since. */
@@ -61,9 +70,10 @@ public record LearnedDemands(List<DemandEstimate> all) {
   /** Returns a number that changes whenever the state is worth saving again. */
   public int revision() {
     return all.stream()
-        .map(each -> Math.round(Math.log(each.usualPerRequest()) / Math.log(SAME_DEMAND)))
-        .toList()
-        .hashCode();
+            .map(each -> Math.round(Math.log(each.usualPerRequest()) / Math.log(SAME_DEMAND)))
+            .toList()
+            .hashCode()
+        + batching.revision();
   }
 
   public LearnedDemands exchange(Checkpoint state) {
@@ -71,6 +81,7 @@ public record LearnedDemands(List<DemandEstimate> all) {
         state
             .rows("keys", 1, all.stream().map(each -> new double[] {each.key()}))
             .map(row -> withKey((int) row[0]).exchange(state.part(Long.toString((long) row[0]))))
-            .toList());
+            .toList(),
+        batching.exchange(state.part("batching")));
   }
 }

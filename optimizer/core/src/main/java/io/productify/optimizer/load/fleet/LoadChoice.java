@@ -33,18 +33,22 @@ public record LoadChoice(List<FoundLoad> loads) {
 
   /** Returns the load to plan by; empty if there is no load of requests. */
   public Optional<FoundLoad> best() {
-    return loads.stream()
-        .filter(FoundLoad::isCountedByProxy)
-        .filter(this::hasAllTraffic)
-        .min(
-            Comparator.comparing((FoundLoad load) -> !load.load().isOfAMesh())
-                .thenComparingDouble(load -> -rate(load)))
+    return ofAModel()
+        .or(
+            () ->
+                loads.stream()
+                    .filter(FoundLoad::isCountedByProxy)
+                    .filter(this::hasAllTraffic)
+                    .min(
+                        Comparator.comparing((FoundLoad load) -> !load.load().isOfAMesh())
+                            .thenComparingDouble(load -> -rate(load))))
         .or(this::inside)
         .or(this::proxy);
   }
 
   /** Returns the load to plan by after an earlier choice, which only a clear difference changes. */
   FoundLoad after(FoundLoad chosen) {
+
     if (chosen.isCountedByProxy()) {
       return isBypassed(chosen) ? best().orElse(chosen) : chosen;
     }
@@ -74,6 +78,13 @@ public record LoadChoice(List<FoundLoad> loads) {
   /** Tells whether most requests do not pass a proxy whose rate is known. */
   boolean isBypassed(FoundLoad proxy) {
     return insideRate() > BYPASSED * proxy.requestsPerSecond() + checks();
+  }
+
+  /** Only a model server sees late first tokens, and the size of its prompts. */
+  private Optional<FoundLoad> ofAModel() {
+    return loads.stream()
+        .filter(FoundLoad::isOfAModel)
+        .max(Comparator.comparingDouble(LoadChoice::rate));
   }
 
   private Optional<FoundLoad> inside() {

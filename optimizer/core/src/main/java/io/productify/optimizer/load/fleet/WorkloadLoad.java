@@ -40,7 +40,8 @@ public record WorkloadLoad(String namespace, String kind, String name, String ca
   }
 
   boolean owns(FoundLoad load) {
-    if (load.isQueue()) {
+    // The plans for model servers are experimental, so a user must name that load.
+    if (load.isQueue() || load.isOfAModel()) {
       return false;
     }
     if (load.pods().isEmpty()) {

@@ -33,13 +33,15 @@ public record FoundLoad(
    * @param instances the replicas that count it themselves; 0 if none is known
    * @param proxyPods those of the proxy that counts it, as {@code NAMESPACE/NAME}; none for
    *     sidecars
+   * @param ofAModel whether model servers count their first tokens
    */
-  public record Counter(boolean seesOverload, int instances, Set<String> proxyPods) {
+  public record Counter(
+      boolean seesOverload, int instances, Set<String> proxyPods, boolean ofAModel) {
     public static final Counter UNKNOWN = new Counter(false, 0);
     public static final Counter PROXY = new Counter(true, 0);
 
     public Counter(boolean seesOverload, int instances) {
-      this(seesOverload, instances, Set.of());
+      this(seesOverload, instances, Set.of(), false);
     }
   }
 
@@ -121,9 +123,14 @@ public record FoundLoad(
     return !isQueue && counter.seesOverload();
   }
 
+  /** Tells whether it is that of model servers. */
+  public boolean isOfAModel() {
+    return counter.ofAModel();
+  }
+
   /** Tells whether it is a load of requests whose source sees no overload. */
   public boolean isCountedInside() {
-    return !isQueue && !load.isCpu() && !counter.seesOverload();
+    return !isQueue && !load.isCpu() && !isOfAModel() && !counter.seesOverload();
   }
 
   /**

@@ -41,12 +41,20 @@ public record LoadSource(
     if (conventions.stream().map(each -> each.queue().isPresent()).distinct().count() > 1) {
       throw new IllegalArgumentException("all of its conventions must have a backlog, or none");
     }
+    if (conventions.stream().map(each -> each.model().isPresent()).distinct().count() > 1) {
+      throw new IllegalArgumentException("all of its conventions must have a model, or none");
+    }
     sees = Set.copyOf(sees);
     conventions = List.copyOf(conventions);
   }
 
   public boolean seesOverload() {
     return Sight.showOverload(sees);
+  }
+
+  /** Returns the series of its first convention, if it is a model server. */
+  public Optional<ModelSeries> model() {
+    return conventions.get(0).model();
   }
 
   public boolean isQueue() {
@@ -69,7 +77,8 @@ public record LoadSource(
       Optional<ResponseTime> responseTime,
       Optional<Selector> ready,
       List<Selector> poolSize,
-      Optional<QueueSeries> queue) {
+      Optional<QueueSeries> queue,
+      Optional<ModelSeries> model) {
 
     /**
      * Returns the series that exist whenever the load does. A queue has no counter before its first
@@ -95,11 +104,12 @@ public record LoadSource(
                       wider.apply(time.series()), time.histogram(), time.unitsPerSecond())),
           ready,
           poolSize,
-          queue);
+          queue,
+          model);
     }
 
     public Convention with(Naming other) {
-      return new Convention(other, requests, endings, responseTime, ready, poolSize, queue);
+      return new Convention(other, requests, endings, responseTime, ready, poolSize, queue, model);
     }
   }
 

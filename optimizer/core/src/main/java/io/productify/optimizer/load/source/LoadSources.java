@@ -2,6 +2,7 @@ package io.productify.optimizer.load.source;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +40,16 @@ public record LoadSources(List<LoadSource> all, boolean queryAllowed) {
           "names the unknown source %s; known are %s, and optimizer.load-sources-file adds others"
               .formatted(load.source(), names()));
     }
+  }
+
+  /**
+   * Returns the default limit of the time to the first token; empty unless the source is a model
+   * server.
+   */
+  public OptionalDouble firstTokenSeconds(NamedLoad load) {
+    return named(load.source()).flatMap(LoadSource::model).stream()
+        .mapToDouble(ModelSeries::firstTokenSeconds)
+        .findAny();
   }
 
   public boolean isQueue(NamedLoad load) {

@@ -41,4 +41,13 @@ public record Fleet(int running, int pending, Limits limits, Ramp ramp) {
   public int highestNext() {
     return Math.max(withPending(), limits.clamp(running + ramp.maxUp()));
   }
+
+  /** Returns these replicas with a minimum of at least 1. */
+  public Fleet withAtLeastOne() {
+    return new Fleet(
+        running,
+        pending,
+        limits.min() > 0 ? limits : new Limits(limits.clamp(1), limits.max()),
+        ramp);
+  }
 }

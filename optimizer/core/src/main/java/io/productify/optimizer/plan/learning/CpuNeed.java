@@ -8,7 +8,6 @@ import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.plan.engine.Fleet;
-import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.reason.CpuReason;
 import io.productify.optimizer.plan.reason.Sized;
 import java.util.Optional;
@@ -39,12 +38,7 @@ record CpuNeed(CpuWindow window, CpuFigures figures) implements Need {
   /** Without a replica there is no CPU that could start one again. */
   @Override
   public Fleet limited(Fleet fleet) {
-    Limits own = fleet.limits();
-    return new Fleet(
-        fleet.running(),
-        fleet.pending(),
-        own.min() > 0 ? own : new Limits(own.clamp(1), own.max()),
-        fleet.ramp());
+    return fleet.withAtLeastOne();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.learn.cpu.Saturation;
 import io.productify.optimizer.learn.queue.QueueState;
+import io.productify.optimizer.learn.resource.ModelWindow;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.plan.engine.Plan;
 import java.util.Optional;
@@ -45,6 +46,20 @@ public record Incident(String symptom, Outlook outlook) {
                         + use.limit()
                         + (use.resource().equals(Resource.CPU) ? " of " + cpuLimit : ""),
                     !saturation.test().isOpen() && !saturation.hidesLoad(use)));
+  }
+
+  /** Returns the backlog of model servers, if they had one in the last seconds. */
+  static Optional<Incident> ofWaitingRequests(ModelWindow servers, int seconds) {
+    return Optional.of(servers)
+        .filter(any -> servers.hadBacklog(seconds))
+        .map(
+            any ->
+                new Incident(
+                    "%d requests wait, and a first token takes %s s"
+                        .formatted(
+                            Math.round(servers.waiting()),
+                            ResponseTimes.twoDigits(servers.firstTokenSeconds())),
+                    Outlook.OPEN));
   }
 
   /** Formats the limit of a replica's CPU. */

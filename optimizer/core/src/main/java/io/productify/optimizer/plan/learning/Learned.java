@@ -228,7 +228,7 @@ public record Learned(
     if (cpu.revision() != NONE.cpu.revision()) {
       cpu.exchange(document.part("cpu"));
     }
-    if (!demands.all().isEmpty()) {
+    if (!demands.equals(NONE.demands)) {
       demands.exchange(document.part("resources"));
     }
     if (intervals.firstEpochSecond() > 0

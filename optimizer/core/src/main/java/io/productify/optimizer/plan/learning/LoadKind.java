@@ -17,17 +17,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The kind of an application's load: requests, the items of a queue, or CPU. {@link #of} is the
- * only place that tells them apart. A kind says what to read, and turns that into a {@link Lesson},
- * whose {@link Need} sizes and explains the count.
+ * The kind of an application's load: requests, the items of a queue, CPU, or the tokens of model
+ * servers. {@link #of} is the only place that tells them apart. A kind says what to read, and turns
+ * that into a {@link Lesson}, whose {@link Need} sizes and explains the count.
  */
 public sealed interface LoadKind
-    permits UncountedRequests, CountedRequests, InsideRequests, QueueItems, UsedCpu {
+    permits UncountedRequests, CountedRequests, InsideRequests, QueueItems, UsedCpu, ModelRequests {
 
   static LoadKind of(PlanningContext context, MetricsSource source, Learned learned) {
     PlanningParameters parameters = context.parameters();
     if (context.target().isCpu()) {
       return new UsedCpu(context, learned);
+    }
+    if (source.firstTokenSeconds(context.target()).isPresent()) {
+      return new ModelRequests(context, learned);
     }
     if (parameters.maxWaitSeconds().isPresent() && source.isQueue(context.target())) {
       return new QueueItems(context, learned);

@@ -6,12 +6,13 @@ import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.queue.QueueState;
+import io.productify.optimizer.learn.resource.ModelCapacity;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.Sized;
 import java.util.Optional;
 
 /** The way in which the count follows from a forecast, for one kind of load. */
-public sealed interface Need permits RequestNeed, PoolNeed, QueueNeed, CpuNeed {
+public sealed interface Need permits RequestNeed, PoolNeed, QueueNeed, CpuNeed, ModelNeed {
 
   /** Returns the load that a replica serves; empty if its policy or size must tell. */
   Optional<Double> perReplica();
@@ -47,6 +48,15 @@ public sealed interface Need permits RequestNeed, PoolNeed, QueueNeed, CpuNeed {
   }
 
   default Optional<CpuFigures> cpu() {
+    return Optional.empty();
+  }
+
+  /** Returns the unit of the load. */
+  default String unit() {
+    return cpu().map(CpuFigures::unit).orElse(queue().isPresent() ? "items/s" : "requests/s");
+  }
+
+  default Optional<ModelCapacity> model() {
     return Optional.empty();
   }
 

@@ -92,6 +92,8 @@ public enum Parameter {
   LATENCY_MS(positive(1e6).in(MILLIS), null),
   /** Share of the responses that must come within {@code latency_ms}, percent; by default 95. */
   LATENCY_PERCENT(number(50, 99.999).inPercent(), null),
+  /** For model servers, the mean time between two tokens that a plan does not exceed. */
+  INTER_TOKEN_LATENCY_MS(positive(1e6).in(MILLIS), null),
   /** Time within which the items of a queue must be done, seconds. */
   MAX_WAIT(whole(1, 7200).in(SECONDS), null),
   /**

@@ -68,6 +68,12 @@ public record PlanningContext(
         timer);
   }
 
+  /** Returns this context with the SLO of model servers, whose limit is some seconds by default. */
+  public PlanningContext forFirstTokens(double seconds) {
+    return new PlanningContext(
+        request, stamp, engine, route, parameters.forFirstTokens(seconds), horizon, timer);
+  }
+
   public PlanningContext asObserved() {
     return new PlanningContext(
         request.asObserved(), stamp, engine, route, parameters, horizon, timer);

@@ -52,6 +52,9 @@ public final class PlanningParameters {
   /** CPU has no prices that could decide, so it has this service level unless one is set. */
   private static final double CPU_SERVICE_LEVEL = 99.9;
 
+  /** The share of first tokens that must be on time, unless the policy sets another. */
+  private static final double FIRST_TOKEN_PERCENT = 99;
+
   private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
   private static final long FNV_PRIME = 0x100000001b3L;
 
@@ -113,6 +116,30 @@ public final class PlanningParameters {
       promising.put(Parameter.SERVICE_LEVEL, CPU_SERVICE_LEVEL, Origin.DEFAULT);
     }
     return promising;
+  }
+
+  /**
+   * Returns these parameters for model servers, whose one SLO is the time to the first token. The
+   * objectives of the configuration are meant for ordinary requests, and do not count.
+   *
+   * @param seconds the limit, unless the policy sets one
+   */
+  public PlanningParameters forFirstTokens(double seconds) {
+    InForce percent =
+        requested(Parameter.LATENCY_PERCENT)
+            .or(() -> requested(Parameter.SERVICE_LEVEL).filter(any -> serviceLevel() > 0))
+            .orElse(new InForce(FIRST_TOKEN_PERCENT, Origin.DEFAULT));
+    PlanningParameters timed = new PlanningParameters(this);
+    timed.values.put(Parameter.SERVICE_LEVEL, percent);
+    timed.values.put(Parameter.LATENCY_PERCENT, percent);
+    timed.values.put(
+        Parameter.LATENCY_MS,
+        requested(Parameter.LATENCY_MS).orElse(new InForce(1000 * seconds, Origin.DEFAULT)));
+    return timed;
+  }
+
+  private Optional<InForce> requested(Parameter parameter) {
+    return Optional.ofNullable(values.get(parameter)).filter(set -> set.origin() == Origin.REQUEST);
   }
 
   /** Returns these parameters with a learned startup delay, unless one is set. */
@@ -332,6 +359,11 @@ public final class PlanningParameters {
         optionalDecimal(Parameter.LATENCY_PERCENT).orElse(LatencyObjective.DEFAULT_PERCENT);
     return value(Parameter.LATENCY_MS)
         .map(millis -> new LatencyObjective((Double) millis / 1000, percent));
+  }
+
+  /** Returns the longest mean time between two tokens; empty for any time. */
+  public Optional<Double> interTokenSeconds() {
+    return value(Parameter.INTER_TOKEN_LATENCY_MS).map(millis -> (Double) millis / 1000);
   }
 
   /** Returns the time within which the items of a queue must be done. */

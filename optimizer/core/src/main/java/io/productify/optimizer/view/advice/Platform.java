@@ -112,11 +112,12 @@ public enum Platform {
     return configuration(
         ScalingTarget.of(
             "", new Identity(name, "", "", Optional.of(found.load()), found.matchers()), ""),
-        found.isQueue());
+        found.isQueue(),
+        found.isOfAModel());
   }
 
-  public String configuration(ScalingTarget target, boolean queue) {
-    return configuration(target, PolicyTerms.examples(this == KUBERNETES ? 2 : 1, queue));
+  public String configuration(ScalingTarget target, boolean queue, boolean ofAModel) {
+    return configuration(target, PolicyTerms.examples(this == KUBERNETES ? 2 : 1, queue, ofAModel));
   }
 
   public String configuration(ScalingTarget target, PolicyTerms terms) {

@@ -22,8 +22,9 @@ public record PolicyTerms(
     String maxWait) {
 
   /** Returns the values for a service of which only the load is known. */
-  static PolicyTerms examples(int min, boolean queue) {
-    return new PolicyTerms(min, 20, queue ? 99 : 99.9, 100, Optional.empty(), queue ? "2m" : "");
+  static PolicyTerms examples(int min, boolean queue, boolean ofAModel) {
+    return new PolicyTerms(
+        min, 20, queue || ofAModel ? 99 : 99.9, 100, Optional.empty(), queue ? "2m" : "");
   }
 
   /** Returns the capacity as a policy has it: rounded down, and below 1 with two digits. */

@@ -50,19 +50,22 @@ public record ApplicationView(
    * @param blindSpots which requests the source counts otherwise than their clients saw them
    * @param queue the items that wait, if the load is a queue
    * @param cpu the use of the replicas, if that is the load
+   * @param unit that of the load; empty if none was read
    */
   public record Counting(
       double rateLimited,
       List<String> blindSpots,
       Optional<QueueState.Figures> queue,
-      Optional<CpuFigures> cpu) {
+      Optional<CpuFigures> cpu,
+      Optional<String> unit) {
 
     static Counting of(Decision decision) {
       return new Counting(
           decision.load().map(load -> load.lesson().remarks().rateLimited()).orElse(0.0),
           decision.load().map(load -> load.lesson().remarks().blindSpots()).orElse(List.of()),
           decision.queue(),
-          decision.cpu());
+          decision.cpu(),
+          decision.unit());
     }
   }
 

@@ -85,6 +85,17 @@ class WorkloadLoadTest {
   }
 
   @Test
+  void theLabelDoesNotChooseAModelServerByItself() {
+    FoundLoad model =
+        load("vllm:chat", "prod", 0.2, POD).with(new FoundLoad.Counter(false, 1, Set.of(), true));
+
+    FoundLoad proxy = load("istio:shop", "prod", 5);
+
+    assertThat(chosen("", proxy, model)).isEqualTo("istio:shop");
+    assertThat(new LoadChoice(List.of(proxy, model)).best()).contains(model);
+  }
+
+  @Test
   void aMeshComesBeforeAProxyAndThatBeforeThePods() {
     FoundLoad proxy = load("nginx:shop", "prod", 9);
     FoundLoad own = load("http:shop", "prod", 8, POD);

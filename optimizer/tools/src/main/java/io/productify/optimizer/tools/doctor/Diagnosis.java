@@ -3,6 +3,7 @@ package io.productify.optimizer.tools.doctor;
 import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.SignalSettings;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.learn.resource.ModelWindow;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsSource.Search;
@@ -95,6 +96,8 @@ record Diagnosis(
     namesakes(own).ifPresent(findings::add);
     if (rate.isPresent() && isQueue()) {
       findings.addAll(new QueueDiagnosis(PrometheusReader.queue(settings, target, now)).findings());
+    } else if (rate.isPresent() && isOfAModel()) {
+      findings.add(tokens(reading.window()));
     } else if (rate.isPresent()) {
       findings.add(responseTime(reading.window()));
       guessedCapacity(reading.window()).ifPresent(findings::add);
@@ -116,7 +119,10 @@ record Diagnosis(
           .blindSpots()
           .forEach(text -> findings.add(new Finding(State.NOTE, "blind spot", text)));
     }
-    if (platform == Platform.NOMAD && !isQueue() && (rate.isPresent() || !own.isEmpty())) {
+    if (platform == Platform.NOMAD
+        && !isQueue()
+        && !isOfAModel()
+        && (rate.isPresent() || !own.isEmpty())) {
       findings.add(allocations(reading));
     }
     return findings;
@@ -127,6 +133,24 @@ record Diagnosis(
     settings.series().sources().requireReadable(target.identity().loadOrDefault());
     List<Finding> all = findings(loads);
     return all.stream().filter(one -> one.state() == State.FAULT).findFirst().orElse(all.get(0));
+  }
+
+  private static Finding tokens(MetricsWindow window) {
+    return window.present().containsAll(ModelWindow.REQUIRED)
+        ? new Finding(
+            State.OK,
+            "tokens",
+            TextTable.decimal(window.level(Series.COMPUTED_TOKENS).orElse(0.0), 0)
+                + " are computed in a second")
+        : new Finding(State.FAULT, "tokens", ModelWindow.INCOMPLETE);
+  }
+
+  boolean isOfAModel() {
+    return settings
+        .series()
+        .sources()
+        .firstTokenSeconds(target.identity().loadOrDefault())
+        .isPresent();
   }
 
   boolean isQueue() {

@@ -202,7 +202,8 @@ public final class Doctor extends Tool {
 
   private int report(Diagnosis diagnosis, List<FoundLoad> loads, Optional<String> ofReplicas) {
     List<Diagnosis.Finding> findings = new ArrayList<>(diagnosis.findings(loads));
-    if (findings.stream().noneMatch(finding -> finding.state() == Diagnosis.State.FAULT)) {
+    if (!diagnosis.isOfAModel()
+        && findings.stream().noneMatch(finding -> finding.state() == Diagnosis.State.FAULT)) {
       findings.addAll(
           new ResourceDiagnosis(
                   diagnosis.settings(), diagnosis.target(), diagnosis.now(), diagnosis.platform())
@@ -214,7 +215,11 @@ public final class Doctor extends Tool {
               ? "there would be no plan that follows the queue"
               : "there would be no plan");
     }
-    print("\n" + diagnosis.platform().configuration(diagnosis.target(), diagnosis.isQueue()));
+    print(
+        "\n"
+            + diagnosis
+                .platform()
+                .configuration(diagnosis.target(), diagnosis.isQueue(), diagnosis.isOfAModel()));
     return 0;
   }
 

@@ -180,6 +180,11 @@ final class Assessment {
   }
 
   private Optional<String> obstacle() {
+    if (match.load().isOfAModel()) {
+      return Optional.of(
+          "the report cannot replay model servers: let the optimizer observe it with the load "
+              + match.load().load().text());
+    }
     if (whole.length() - firstPlayed < ServiceHistory.DAY) {
       return Optional.of(
           String.format(

@@ -1,0 +1,108 @@
+package io.productify.optimizer.adapters.prometheus;
+
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.source.ModelSeries;
+import io.productify.optimizer.load.source.Selector;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** The queries for the tokens and the batches of model servers, and their reading. */
+record ModelQueries(SourceQueries load) {
+  /** Returns those of a load; empty unless its source is a model server. */
+  static Optional<ModelQueries> of(LoadQueries load) {
+    return load instanceof SourceQueries queries && queries.source().model().isPresent()
+        ? Optional.of(new ModelQueries(queries))
+        : Optional.empty();
+  }
+
+  /** Returns the computed tokens per second, which are the load. */
+  String tokens(int span) {
+    return sum(
+        (each, model) ->
+            "%s + %s"
+                .formatted(rate(each, model.prompt(), span), rate(each, model.generated(), span)));
+  }
+
+  /** Returns the queries of each point of a window, by their names. */
+  Map<String, String> points() {
+    Map<String, String> named = new LinkedHashMap<>();
+    columns().forEach((series, query) -> named.put(name(series), query));
+    return named;
+  }
+
+  private static String name(Series series) {
+    return "model " + series;
+  }
+
+  private Map<Series, String> columns() {
+    int span = load.rates().spans().seconds();
+    Grouping grouping = load.grouping();
+    Map<Series, String> queries = new EnumMap<>(Series.class);
+    queries.put(Series.COMPUTED_TOKENS, tokens(span));
+    queries.put(Series.GENERATED_TOKENS, sum((each, model) -> rate(each, model.generated(), span)));
+    queries.put(Series.FIRST_TOKENS, load.requestRate(span));
+    queries.put(
+        Series.TOKEN_TIME,
+        sum((each, model) -> rate(each, model.tokenTime().part("_sum"), span))
+            + " / "
+            + sum((each, model) -> rate(each, model.tokenTime().part("_count"), span)));
+    queries.put(
+        Series.READY_REPLICAS,
+        grouping.aggregate(
+            "count", ofTargets((each, model) -> rate(each, model.generated(), span))));
+    queries.put(Series.WAITING_REQUESTS, sum((each, model) -> gauge(each, model.waiting())));
+    queries.put(
+        Series.MOST_RUNNING,
+        grouping.aggregate("max", ofTargets((each, model) -> gauge(each, model.running()))));
+    load.sum(each -> model(each).rejected().map(counter -> rate(each, counter, span)))
+        .ifPresent(query -> queries.put(Series.REJECTED_REQUESTS, query));
+    // Each engine of a replica has a cache of its own.
+    load.sum(
+            each ->
+                model(each)
+                    .cache()
+                    .map(
+                        cache ->
+                            "%s / %s"
+                                .formatted(
+                                    gauge(each, cache),
+                                    each.ofTargets(
+                                        PromQl.selector(cache.where(each.matchers()))
+                                            + " >= bool 0"))))
+        .ifPresent(query -> queries.put(Series.USED_CACHE, query));
+    return queries;
+  }
+
+  private static ModelSeries model(SourceSeries each) {
+    return each.convention().model().orElseThrow();
+  }
+
+  private String ofTargets(BiFunction<SourceSeries, ModelSeries, String> query) {
+    return load.firstWithData(each -> Optional.of(query.apply(each, model(each)))).orElseThrow();
+  }
+
+  private String sum(BiFunction<SourceSeries, ModelSeries, String> query) {
+    return load.grouping().sum(ofTargets(query));
+  }
+
+  private String rate(SourceSeries each, Selector counter, int span) {
+    return each.ofTargets(load.rates().of(counter.where(each.matchers()), span));
+  }
+
+  private static String gauge(SourceSeries each, Selector gauge) {
+    return each.ofTargets(PromQl.selector(gauge.where(each.matchers())));
+  }
+
+  /** Adds their answer to a load. */
+  ScrapedLoad addTo(ScrapedLoad read, PrometheusAnswer answer) {
+    MetricsWindow window = read.window();
+    for (Series series : columns().keySet()) {
+      window = window.with(series, SampleSeries.sum(answer.series(name(series)), read.grid()));
+    }
+    return new ScrapedLoad(window, read.reporters());
+  }
+}

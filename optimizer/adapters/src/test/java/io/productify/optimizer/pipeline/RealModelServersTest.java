@@ -1,0 +1,201 @@
+package io.productify.optimizer.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
+import io.productify.optimizer.adapters.prometheus.RealPrometheus;
+import io.productify.optimizer.adapters.prometheus.RemoteWrite;
+import io.productify.optimizer.adapters.prometheus.SeriesSettings;
+import io.productify.optimizer.adapters.prometheus.Store;
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.LatencyObjective;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.PluginSamples;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.Parameter;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.vertx.mutiny.core.Vertx;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Plans from the series of model servers in a real Prometheus. Each of four replicas answers two
+ * requests a second, computes 2,500 tokens for them, and runs 40 at once. One first token in 200 is
+ * late.
+ */
+@Tag("real-prometheus")
+class RealModelServersTest {
+  private static final int REPLICAS = 4;
+
+  @TempDir private static Path directory;
+  private static RealPrometheus prometheus;
+  private static Vertx vertx;
+
+  @BeforeAll
+  static void start() throws IOException, InterruptedException {
+    prometheus = RealPrometheus.receiving(Store.PROMETHEUS_2, directory);
+    RemoteWrite series = new RemoteWrite(Pipelines.NOW);
+    for (int i = 0; i < REPLICAS; i++) {
+      vllm(series, "model_name=chat,engine=0,instance=i" + i, 0);
+      vllm(series, "model_name=full,engine=0,instance=i" + i, 1);
+      sglang(series, "model_name=chat,instance=i" + i);
+      firstTokens(series, "vllm", "model_name=bare,instance=i" + i, "2.5");
+    }
+    series.to(prometheus);
+    vertx = Vertx.vertx();
+  }
+
+  @AfterAll
+  static void stop() {
+    vertx.closeAndAwait();
+    prometheus.close();
+  }
+
+  private static void firstTokens(RemoteWrite series, String server, String labels, String bound) {
+    String name = server + ":time_to_first_token_seconds";
+    series
+        .counter("%s_count{%s}".formatted(name, labels), 2)
+        .counter("%s_sum{%s}".formatted(name, labels), 2.2);
+    Map.of("1.0", 1.0, bound, 1.99, "10.0", 2.0, "+Inf", 2.0)
+        .forEach(
+            (le, rate) -> series.counter("%s_bucket{le=%s,%s}".formatted(name, le, labels), rate));
+  }
+
+  private static void vllm(RemoteWrite series, String labels, double rejected) {
+    firstTokens(series, "vllm", labels, "2.5");
+    series
+        .counter(
+            "vllm:prompt_tokens_by_source_total{source=local_compute,%s}".formatted(labels), 2000)
+        .counter(
+            "vllm:prompt_tokens_by_source_total{source=local_cache_hit,%s}".formatted(labels), 7000)
+        .counter("vllm:generation_tokens_total{%s}".formatted(labels), 500)
+        .counter("vllm:admission_rejections_total{%s}".formatted(labels), rejected)
+        .histogram("vllm:inter_token_latency_seconds{%s}".formatted(labels), 500, 0.08)
+        .gauge("vllm:num_requests_waiting{%s}".formatted(labels), 0)
+        .gauge("vllm:num_requests_running{%s}".formatted(labels), 40)
+        .gauge("vllm:kv_cache_usage_perc{%s}".formatted(labels), 0.25);
+  }
+
+  /** Each of two ranks has the series of the scheduler. */
+  private static void sglang(RemoteWrite series, String labels) {
+    firstTokens(series, "sglang", "is_streaming=true," + labels, "2.0");
+    series.histogram("sglang:inter_token_latency_seconds{%s}".formatted(labels), 500, 0.08);
+    for (String rank : List.of("tp_rank=0," + labels, "tp_rank=1," + labels)) {
+      series
+          .counter("sglang:realtime_tokens_total{mode=prefill_compute,%s}".formatted(rank), 2000)
+          .counter("sglang:realtime_tokens_total{mode=decode,%s}".formatted(rank), 500)
+          .gauge("sglang:num_queue_reqs{%s}".formatted(rank), 0)
+          .gauge("sglang:num_running_reqs{%s}".formatted(rank), 40)
+          .gauge("sglang:token_usage{%s}".formatted(rank), 0.25);
+    }
+  }
+
+  /** Returns the last of some plans. Another load asks too, so that they are read in a batch. */
+  private static Decision plan(String load, Map<Parameter, Object> policy) {
+    try (PrometheusMetricsSource source =
+        SimulatedService.source(prometheus, vertx, SeriesSettings.defaults())) {
+      PlanningPipeline pipeline = SimulatedService.pipeline(source);
+      for (int ago = 60; ago > 0; ago -= 15) {
+        Pipelines.plan(pipeline, request(load, policy), Pipelines.NOW.minusSeconds(ago));
+        Pipelines.plan(
+            pipeline,
+            request(load.equals("vllm:chat") ? "vllm:full" : "vllm:chat", Map.of()),
+            Pipelines.NOW.minusSeconds(ago));
+      }
+      return Pipelines.plan(pipeline, request(load, policy));
+    }
+  }
+
+  private static PlanRequest request(String load, Map<Parameter, Object> policy) {
+    return new PlanRequest(
+        target(load),
+        new PlanRequest.Check("check", "prometheus", new PluginSamples("", List.of())),
+        new PlanRequest.Counts(REPLICAS, 0, new Limits(0, 100)),
+        new PlanRequest.Options(15, Optional.empty(), policy));
+  }
+
+  private static ScalingTarget target(String load) {
+    return ScalingTarget.of(
+        "models",
+        new Identity("app", "", "", Optional.of(NamedLoad.parse(load, "")), List.of()),
+        "");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"vllm:chat, 2.5", "sglang:chat, 2"})
+  void theLoadAloneGivesAnSloOnTheFirstTokenAndAPlanInTokens(String load, double seconds) {
+    Decision decision = plan(load, Map.of());
+
+    assertThat(decision.parameters().latency()).contains(new LatencyObjective(seconds, 99));
+    assertThat(decision.slo().orElseThrow().served()).isCloseTo(99.5, within(0.01));
+    assertThat(decision.reason())
+        .contains(
+            "10000 tokens/s",
+            "GPUs 50 % busy, target 45 % (a replica is known to run 40 requests at once)",
+            "% of the first tokens on time");
+    assertThat(decision.desired()[0]).isEqualTo(5);
+  }
+
+  @Test
+  void theHistoryIsInTokensToo() {
+    try (PrometheusMetricsSource source =
+        SimulatedService.source(prometheus, vertx, SeriesSettings.defaults())) {
+      assertThat(
+              source
+                  .history(target("vllm:chat"), TimeGrid.endingAt(Pipelines.NOW, 300, 3))
+                  .toCompletableFuture()
+                  .join()
+                  .column(Series.REQUEST_RATE)
+                  .orElseThrow())
+          .containsOnly(new double[] {10_000}, within(1e-3));
+    }
+  }
+
+  @Test
+  void rejectedRequestsAreLoadAndAreNotOnTime() {
+    Decision decision = plan("vllm:full", Map.of());
+
+    assertThat(decision.reason()).contains("15000 tokens/s");
+    assertThat(decision.slo().orElseThrow().served()).isCloseTo(100 * 1.99 / 3, within(0.01));
+    assertThat(decision.desired()[0]).isGreaterThanOrEqualTo(7);
+  }
+
+  @Test
+  void withMoreSlotsTheCacheIsTheLimit() {
+    assertThat(
+            plan("vllm:chat", Map.of(Parameter.CONCURRENCY_PER_REPLICA, 256))
+                .model()
+                .orElseThrow()
+                .slots())
+        .isCloseTo(160, within(0.1));
+  }
+
+  @Test
+  void aLimitThatIsNoBoundNamesTheNearestOnes() {
+    assertThat(plan("vllm:chat", Map.of(Parameter.LATENCY_MS, 2000.0)).reason())
+        .contains("the nearest are 1000 and 2500");
+  }
+
+  @Test
+  void firstTokensAloneGiveNoPlan() {
+    assertThatThrownBy(() -> plan("vllm:bare", Map.of()))
+        .hasCauseInstanceOf(MetricsUnavailableException.class)
+        .hasMessageContaining("check that Prometheus keeps all of their series");
+  }
+}

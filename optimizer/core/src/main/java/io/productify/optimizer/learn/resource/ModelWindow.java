@@ -1,0 +1,221 @@
+package io.productify.optimizer.learn.resource;
+
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+
+/** The series of some model servers. An unknown value is {@code NaN}. */
+public final class ModelWindow {
+  /** No plan is made without these. */
+  public static final List<Series> REQUIRED =
+      List.of(Series.COMPUTED_TOKENS, Series.WAITING_REQUESTS, Series.MOST_RUNNING);
+
+  public static final String INCOMPLETE =
+      "the model servers export first tokens, but not their computed tokens or their running and waiting requests: check that Prometheus keeps all of their series";
+
+  /** The lengths of prompts vary widely, so the size of a request is a mean over this time. */
+  private static final int RECENT_SECONDS = 300;
+
+  /** Fewer requests tell neither a rate nor a size, so a quiet service is averaged for longer. */
+  private static final double TELLING_REQUESTS = 200;
+
+  /** The growth of a queue is measured over this time, which is about that of a rate. */
+  private static final int GROWTH_SECONDS = 30;
+
+  private final TimeGrid grid;
+  private final double limitSeconds;
+  private final double[] tokens;
+  private final double[] generated;
+  private final double[] firstTokens;
+  private final double[] tokenTime;
+  private final double[] firstTokenTime;
+  private final double[] waiting;
+  private final double[] rejected;
+  private final double[] mostRunning;
+  private final double[] cache;
+  private final double[] replicas;
+
+  /**
+   * @param limitSeconds that of the time to the first token
+   */
+  public ModelWindow(MetricsWindow window, double limitSeconds) {
+    this.grid = window.grid();
+    this.limitSeconds = limitSeconds;
+    this.tokens = column(window, Series.COMPUTED_TOKENS);
+    this.generated = column(window, Series.GENERATED_TOKENS);
+    this.firstTokens = column(window, Series.FIRST_TOKENS);
+    this.tokenTime = column(window, Series.TOKEN_TIME);
+    this.firstTokenTime = column(window, Series.RESPONSE_TIME);
+    this.waiting = column(window, Series.WAITING_REQUESTS);
+    this.rejected = column(window, Series.REJECTED_REQUESTS);
+    this.mostRunning = column(window, Series.MOST_RUNNING);
+    this.cache = column(window, Series.USED_CACHE);
+    this.replicas = column(window, Series.READY_REPLICAS);
+  }
+
+  private static double[] column(MetricsWindow window, Series series) {
+    return window.column(series).orElseGet(window.grid()::missing);
+  }
+
+  /**
+   * The mean replica at one or more points.
+   *
+   * @param requests those of all replicas in that time
+   * @param tokens computed per second
+   * @param generated the part of these that is generated
+   * @param tokenSeconds between two tokens of a response
+   * @param cache the used share of its cache
+   */
+  record Point(
+      double requests, double tokens, double generated, double tokenSeconds, double cache) {
+    boolean isMeasured() {
+      return requests > 0 && tokens > 0 && generated > 0 && tokenSeconds > 0;
+    }
+  }
+
+  TimeGrid grid() {
+    return grid;
+  }
+
+  private int newest() {
+    return grid.length() - 1;
+  }
+
+  /** Returns the indexes of the points after a time. */
+  IntStream after(long epochSecond) {
+    return IntStream.range(0, grid.length()).filter(i -> grid.epochSecondAt(i) > epochSecond);
+  }
+
+  Point at(int i) {
+    return new Point(
+        firstTokens[i] * grid.stepSeconds(),
+        tokens[i] / replicas[i],
+        generated[i] / replicas[i],
+        tokenTime[i],
+        cache[i] / replicas[i]);
+  }
+
+  /** Returns the mean of the last minutes with enough requests. */
+  Point recent() {
+    List<Point> points = new ArrayList<>();
+    double requests = 0;
+    for (int i = newest();
+        i >= 0
+            && (requests < TELLING_REQUESTS
+                || (newest() - i) * grid.stepSeconds() < RECENT_SECONDS);
+        i--) {
+      Point point = at(i);
+      if (point.isMeasured()) {
+        points.add(point);
+        requests += point.requests();
+      }
+    }
+    return new Point(
+        requests,
+        mean(points, Point::tokens),
+        mean(points, Point::generated),
+        1 / mean(points, point -> 1 / point.tokenSeconds()),
+        mean(points, Point::cache));
+  }
+
+  private static double mean(List<Point> points, ToDoubleFunction<Point> value) {
+    return points.stream().mapToDouble(value).filter(Double::isFinite).average().orElse(Double.NaN);
+  }
+
+  double mostRunning(int i) {
+    return mostRunning[i];
+  }
+
+  /** Tells whether requests wait at the mean replica, and the mean first token is late. */
+  boolean hasBacklog(int i) {
+    return waiting[i] >= replicas[i] && firstTokenTime[i] > limitSeconds;
+  }
+
+  /** Tells whether there was a backlog at a point of the last seconds. */
+  public boolean hadBacklog(int seconds) {
+    return after(grid.endEpochSecond() - seconds).anyMatch(this::hasBacklog);
+  }
+
+  public double waiting() {
+    return waiting[newest()];
+  }
+
+  public double firstTokenSeconds() {
+    return firstTokenTime[newest()];
+  }
+
+  /**
+   * Returns the tokens per second that the arriving requests need. Few requests are averaged for up
+   * to five minutes, because a batch absorbs their noise, and no GPU starts in time for it.
+   *
+   * @param answered the first tokens per second, with those of replicas that were not scraped
+   */
+  public double[] work(double[] answered) {
+    int points = Math.max(1, RECENT_SECONDS / grid.stepSeconds());
+    double[] work = grid.missing();
+    for (int i = 0; i < work.length; i++) {
+      double computed = 0;
+      double requests = 0;
+      double arrived = 0;
+      int counted = 0;
+      for (int j = i; j > Math.max(-1, i - points); j--) {
+        if (tokens[j] >= 0 && firstTokens[j] >= 0) {
+          computed += tokens[j];
+          requests += firstTokens[j];
+        }
+        if (j == i || (answered[j] >= 0 && arrived * grid.stepSeconds() < TELLING_REQUESTS)) {
+          arrived += answered[j] + growth(j) + turnedAway(j);
+          counted++;
+        }
+      }
+      work[i] = requests > 0 ? Math.max(0, arrived / counted) * computed / requests : tokens[i];
+    }
+    return work;
+  }
+
+  private double growth(int i) {
+    int steps = Math.max(1, GROWTH_SECONDS / grid.stepSeconds());
+    double growth =
+        i < steps ? 0 : (waiting[i] - waiting[i - steps]) / (steps * grid.stepSeconds());
+    return Double.isNaN(growth) ? 0 : growth;
+  }
+
+  /**
+   * Returns the requests per second that never get a first token. A client that gives up is in no
+   * counter, but by Little's law the waiting requests divided by their wait are all that arrive.
+   * The measured wait lags a growing queue, so only an excess that lasts counts.
+   */
+  private double turnedAway(int i) {
+    double gaveUp =
+        hasBacklog(i)
+            ? IntStream.rangeClosed(Math.max(0, i - 2 * GROWTH_SECONDS / grid.stepSeconds()), i)
+                .mapToDouble(
+                    j ->
+                        hasBacklog(j)
+                            ? waiting[j] / firstTokenTime[j] - firstTokens[j] - Math.abs(growth(j))
+                            : 0)
+                .min()
+                .orElseThrow()
+            : 0;
+    return (rejected[i] > 0 ? rejected[i] : 0) + (gaveUp > 0 ? gaveUp : 0);
+  }
+
+  /** Returns the requests per second that were rejected or given up in the last seconds. */
+  public double turnedAwayWithin(int seconds) {
+    return meanWithin(seconds, this::turnedAway);
+  }
+
+  /** Returns the mean of some tokens per second in the last seconds, for one replica. */
+  public double perReplica(double[] work, int seconds) {
+    return meanWithin(seconds, i -> work[i] / replicas[i]);
+  }
+
+  private double meanWithin(int seconds, IntToDoubleFunction value) {
+    return after(grid.endEpochSecond() - seconds).mapToDouble(value).average().orElse(Double.NaN);
+  }
+}

@@ -1,0 +1,197 @@
+package io.productify.optimizer.plan.learning;
+
+import io.productify.optimizer.forecast.LoadWindow;
+import io.productify.optimizer.forecast.MeasuredLoad;
+import io.productify.optimizer.learn.headroom.Booking;
+import io.productify.optimizer.learn.headroom.Measurement;
+import io.productify.optimizer.learn.outcomes.Interval;
+import io.productify.optimizer.learn.resource.Batching;
+import io.productify.optimizer.learn.resource.ModelCapacity;
+import io.productify.optimizer.learn.resource.ModelWindow;
+import io.productify.optimizer.load.LatencyObjective;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.SlowShare;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.reason.ModelReason;
+import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.plan.safety.Floor;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The requests of model servers. Their load is tokens, their outcome is the time to the first
+ * token, and their capacity is measured without probes.
+ */
+record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind {
+  /**
+   * A backlog makes first tokens late for so long after it was seen, whatever the load is by then.
+   */
+  private static final int BACKLOG_SECONDS = 120;
+
+  @Override
+  public boolean findsCapacity() {
+    return true;
+  }
+
+  @Override
+  public OptionalInt startupSeconds() {
+    return learned.startup().learnedSeconds();
+  }
+
+  /** A span that nobody has read stays uncounted. */
+  @Override
+  public Optional<Outcomes.Query> outcomes() {
+    return new CountedRequests(asked, learned)
+        .outcomes()
+        .map(
+            query ->
+                new Outcomes.Query(
+                    query.seconds(),
+                    query.latencySeconds(),
+                    query.ordered(),
+                    query.orderSeconds(),
+                    0,
+                    Optional.empty()));
+  }
+
+  private LatencyObjective objective() {
+    return asked.parameters().latency().orElseThrow();
+  }
+
+  @Override
+  public CompletionStage<Evidence> read(
+      MetricsReading reading, ResponseTimes times, Sources sources) {
+    MetricsWindow window = reading.window();
+    if (!window.present().containsAll(ModelWindow.REQUIRED)) {
+      throw new MetricsUnavailableException(
+          ModelWindow.INCOMPLETE, List.of("tokens and requests in progress"));
+    }
+    NewestInterval.Source source =
+        new NewestInterval.Source(
+            window,
+            new CountedRequests(asked, learned).usableOutcomes(reading),
+            times.baselineSeconds(),
+            0);
+    return CompletableFuture.completedStage(
+        (context, fleet, load) -> {
+          Lesson lesson =
+              lesson(
+                  new Read(context, fleet, window, NewestInterval.of(context, learned, source)),
+                  load,
+                  reading.blindSpots());
+          return lesson.withFloorsOfTheLoad(
+              context, fleet.withAtLeastOne(), lesson.need().work(load), Double.POSITIVE_INFINITY);
+        });
+  }
+
+  private record Read(
+      PlanningContext context, Fleet fleet, MetricsWindow window, NewestInterval newest) {
+    Optional<SlowShare> late() {
+      return newest.outcomes().flatMap(Outcomes::slow);
+    }
+  }
+
+  /**
+   * The requests since the last plan.
+   *
+   * @param late also those that were rejected or given up
+   */
+  private record Counted(int seconds, double all, double late, double failed) {
+    static Counted of(Interval seen, double lateShare, ModelWindow servers) {
+      double turnedAway = seen.seconds() * servers.turnedAwayWithin(seen.seconds());
+      return new Counted(
+          seen.seconds(),
+          seen.counted() + turnedAway,
+          lateShare * seen.counted() + turnedAway,
+          seen.seconds() * seen.bad());
+    }
+  }
+
+  private Lesson lesson(Read read, MeasuredLoad load, List<String> blindSpots) {
+    ModelWindow servers = new ModelWindow(read.window, objective().seconds());
+    LoadWindow tokens = new LoadWindow(load.grid(), servers.work(load.samples()));
+    boolean backlog = servers.hadBacklog(BACKLOG_SECONDS);
+    Optional<Counted> counted =
+        read.newest
+            .requests()
+            .flatMap(seen -> read.late().map(late -> Counted.of(seen, late.most(), servers)));
+    Batching measured = learned.demands().batching().after(servers, objective().seconds());
+    Batching batching =
+        counted
+            .filter(any -> !backlog && load.quality().measuresLoad())
+            .map(
+                seen ->
+                    measured.counting(
+                        servers.perReplica(tokens.requestsPerSecond(), seen.seconds),
+                        seen.all,
+                        seen.late))
+            .orElse(measured);
+    PlanningParameters parameters = read.context.parameters();
+    Optional<ModelCapacity> capacity =
+        ModelCapacity.of(
+            batching,
+            servers,
+            new ModelCapacity.Objectives(
+                objective(), parameters.interTokenSeconds(), parameters.concurrencyPerReplica()));
+    // Without a capacity the count stays, so each replica is planned with all of the load.
+    ModelNeed need =
+        new ModelNeed(
+            tokens,
+            capacity.map(ModelCapacity::tokensPerSecond).orElse(Math.max(1, 2 * tokens.latest())),
+            capacity);
+    int standing = read.context.standing(read.fleet);
+    boolean stale = read.window.median(Series.COMPUTED_TOKENS, 1).isEmpty();
+    return new Lesson(
+        learned.with(read.newest, learned.pool()).with(learned.demands().with(batching)),
+        need,
+        List.of(
+            Floor.ofSlowResponses(backlog ? standing : 0),
+            Floor.ofUnmeasuredUse(
+                stale || (capacity.isEmpty() && tokens.latest() > 0) ? standing : 0)),
+        read.newest.staleness(read.window),
+        Optional.of(
+            new Measurement(
+                counted
+                    .filter(any -> read.newest.isPromised())
+                    .map(seen -> booking(read, seen, need, backlog)),
+                capacity.<DoubleUnaryOperator>map(known -> known::avoidableShare),
+                false,
+                1,
+                DoubleUnaryOperator.identity(),
+                Optional.empty())),
+        new Lesson.Remarks(
+            Optional.empty(),
+            Stream.of(
+                    capacity.flatMap(ModelReason::ofLongPrompts),
+                    read.late().flatMap(ModelReason::ofTheBounds))
+                .flatMap(Optional::stream)
+                .toList(),
+            blindSpots,
+            0,
+            Incident.ofWaitingRequests(servers, read.window.grid().stepSeconds())));
+  }
+
+  /** Prompts that are too long spend the error budget, but ask for no margin. */
+  private static Booking booking(Read read, Counted seen, ModelNeed need, boolean backlog) {
+    double lost =
+        backlog || need.model().filter(ModelCapacity::isOutOfReach).isEmpty() ? seen.late : 0;
+    TimeGrid grid = read.window.grid();
+    return new Booking(
+        grid.endEpochSecond() - grid.stepSeconds(),
+        need.tokens().latest(),
+        new Booking.Requests(0, seen.all, Math.min(seen.all, seen.late + seen.failed), 0, lost),
+        Optional.empty(),
+        read.fleet.running() >= read.fleet.limits().ceiling() ? 0 : lost);
+  }
+}
