@@ -48,7 +48,6 @@ public record LoadChoice(List<FoundLoad> loads) {
 
   /** Returns the load to plan by after an earlier choice, which only a clear difference changes. */
   FoundLoad after(FoundLoad chosen) {
-
     if (chosen.isCountedByProxy()) {
       return isBypassed(chosen) ? best().orElse(chosen) : chosen;
     }

@@ -242,7 +242,6 @@ final class ReporterScan {
   }
 
   private boolean isStarting(long at, int measured) {
-
     long seconds = Math.max(now.oneEach ? START_SECONDS : 0, memorySeconds() - grid.stepSeconds());
     return measured < now.sharing
         && (at < now.addedEpochSecond + seconds || (now.oneEach && now.sharing > now.running));
