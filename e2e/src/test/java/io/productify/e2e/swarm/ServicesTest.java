@@ -168,25 +168,25 @@ class ServicesTest {
   @Test
   void aPauseOfScaleUpsAndThenOneOfScaleDownsKeepTheCountUntilTheyEnd() {
     swarm.create(
-        "paused",
+        "frozen",
         LOADED
             + "+policy=quick +max_replicas=2 +scale_up_cpu_avg=20 +scale_down_cpu=10 +pause_scale_up=2999-01-01T00:00:00Z");
-    Load load = load("paused");
+    Load load = load("frozen");
     daemon.until(
-        "paused",
+        "frozen",
         row -> row.text("why").matches(".*Scale-up is paused until 2999.*reactive: \\+1.*"));
-    assertThat(daemon.cycles("paused", 2)).allMatch(row -> row.number("count") == 1);
+    assertThat(daemon.cycles("frozen", 2)).allMatch(row -> row.number("count") == 1);
 
     update(
-        "--label-add swarmctl.pause_scale_up=2020-01-01T00:00:00Z --label-add swarmctl.pause_scale_down=true paused");
-    swarm.awaitRunning("paused", 2);
+        "--label-add swarmctl.pause_scale_up=2020-01-01T00:00:00Z --label-add swarmctl.pause_scale_down=true frozen");
+    swarm.awaitRunning("frozen", 2);
     load.close();
     daemon.until(
-        "paused", row -> row.text("why").matches(".*Scale-down is paused.*reactive: -1.*"));
-    assertThat(daemon.cycles("paused", 2)).allMatch(row -> row.number("count") == 2);
+        "frozen", row -> row.text("why").matches(".*Scale-down is paused.*reactive: -1.*"));
+    assertThat(daemon.cycles("frozen", 2)).allMatch(row -> row.number("count") == 2);
 
-    update("--label-rm swarmctl.pause_scale_down paused");
-    swarm.awaitRunning("paused", 1);
+    update("--label-rm swarmctl.pause_scale_down frozen");
+    swarm.awaitRunning("frozen", 1);
   }
 
   @Test
