@@ -1,6 +1,7 @@
 package io.productify.optimizer.load;
 
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /** Port: reads the long history of the request rate. */
 public interface HistorySource {
@@ -18,5 +19,10 @@ public interface HistorySource {
    */
   default CompletionStage<MetricsWindow> rates(ScalingTarget target, TimeGrid grid) {
     return history(target, grid);
+  }
+
+  /** Returns an executor that runs a task when a first plan must go on without its history. */
+  default Executor patience() {
+    return RefreshingCache.ENDLESS_PATIENCE;
   }
 }

@@ -214,9 +214,8 @@ class PlanningBeans {
       MetricsSource source,
       Calendars calendars,
       SignalCollector signals,
-      Objectives.Source objectives,
-      Scheduler scheduler) {
-    return wiring.collector(source, calendars, signals, objectives, scheduler);
+      Objectives.Source objectives) {
+    return wiring.collector(source, calendars, signals, objectives);
   }
 
   @Produces

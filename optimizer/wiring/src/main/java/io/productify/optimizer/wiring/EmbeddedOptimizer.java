@@ -65,7 +65,7 @@ public record EmbeddedOptimizer(
     return wiring.pipelineOn(
         scheduler.after(Duration.ZERO),
         settings,
-        wiring.collector(load, wiring.calendars(), cluster, wiring.objectives(signals), scheduler),
+        wiring.collector(load, wiring.calendars(), cluster, wiring.objectives(signals)),
         forecasts.apply(
             new LoadForecaster(forecast.fits(ignored, load, treeFits, scheduler), ignored)),
         new SafetyShell(settings.engines().named("exact")),

@@ -32,7 +32,6 @@ import io.productify.optimizer.plan.limits.PolicyResolver;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanningSettings;
 import io.productify.optimizer.plan.safety.SafetyShell;
-import io.productify.optimizer.time.Scheduler;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import java.util.EnumMap;
 import java.util.Map;
@@ -129,11 +128,10 @@ public final class Wiring {
       MetricsSource source,
       Calendars calendars,
       SignalCollector signals,
-      Objectives.Source objectives,
-      Scheduler scheduler) {
+      Objectives.Source objectives) {
     return new MetricsCollector(
         new MetricsCollector.Sources(
-            source, histories(source, scheduler), calendars::forApp, signals, objectives),
+            source, histories(source), calendars::forApp, signals, objectives),
         new ReadingRules(
             PrometheusWiring.series(config).requestCounter(), config.stalenessSeconds()),
         new MetricsCollector.Defaults(
@@ -149,7 +147,7 @@ public final class Wiring {
     return new SignalCollector(signals, nodes, new PolicyResolver(policies, warnings));
   }
 
-  private HistoryMemory histories(MetricsSource source, Scheduler scheduler) {
+  private HistoryMemory histories(MetricsSource source) {
     HistorySource histories =
         source instanceof HistorySource both
             ? both
@@ -159,11 +157,7 @@ public final class Wiring {
             config.daySeconds() < LocalCalendar.DAY_SECONDS ? 0 : config.historyDays(),
             config.historyStepSeconds(),
             config.historyRefreshSeconds());
-    return new HistoryMemory(
-        histories,
-        settings,
-        config.servingCapacity(),
-        PrometheusWiring.endpoint(config).patience(scheduler));
+    return new HistoryMemory(histories, settings, config.servingCapacity(), histories.patience());
   }
 
   public Calendars calendars() {

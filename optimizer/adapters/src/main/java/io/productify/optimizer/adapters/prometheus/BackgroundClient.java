@@ -3,6 +3,7 @@ package io.productify.optimizer.adapters.prometheus;
 import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
@@ -27,10 +28,12 @@ final class BackgroundClient implements AutoCloseable {
   private final QueryApi.Connector connector;
   private volatile BooleanSupplier plansWait = () -> false;
   private final ReadingQueue queue;
+  private final Duration limitOfPlans;
 
   BackgroundClient(QueryApi.Connector connector, PrometheusSettings settings) {
     Endpoint endpoint = settings.endpoint();
     this.connector = connector;
+    this.limitOfPlans = Duration.ofMillis(endpoint.timeoutMs());
     int timeoutMs = Math.max(endpoint.timeoutMs(), settings.limits().backgroundTimeoutMs());
     this.client = connector.open(endpoint.at(endpoint.url(), timeoutMs));
     this.queue =
@@ -53,6 +56,16 @@ final class BackgroundClient implements AutoCloseable {
     return seconds > 0 && hasBacklog() && plansWait.getAsBoolean()
         ? connector.delay(Duration.ofSeconds(1)).chain(() -> afterPlans(seconds - 1))
         : Uni.createFrom().voidItem();
+  }
+
+  /**
+   * Returns an executor that runs a task when a plan has waited long enough for one of these reads:
+   * as long as for a query of its own. Behind a backlog the read cannot end in that time, so the
+   * plan does not wait, and does not hold up the plans that its caller has yet to ask for.
+   */
+  Executor patience() {
+    return task ->
+        (hasBacklog() ? (Executor) Runnable::run : scheduler().after(limitOfPlans)).execute(task);
   }
 
   Scheduler scheduler() {

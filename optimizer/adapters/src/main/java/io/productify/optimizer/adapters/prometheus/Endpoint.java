@@ -1,17 +1,14 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import io.productify.optimizer.adapters.http.Connection;
-import io.productify.optimizer.time.Scheduler;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -69,11 +66,6 @@ public record Endpoint(
                     pair[0],
                     URLDecoder.decode(pair[1].replace("+", "%2B"), StandardCharsets.UTF_8)))
         .toList();
-  }
-
-  /** Returns an executor that runs each task after the time limit. */
-  public Executor patience(Scheduler scheduler) {
-    return scheduler.after(Duration.ofMillis(timeoutMs));
   }
 
   /** Returns this endpoint with another address and time limit. */

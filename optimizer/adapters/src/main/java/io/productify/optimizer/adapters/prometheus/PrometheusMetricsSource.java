@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 
 /**
  * Reads windows and allocations from Prometheus, or from another server with its query API.
@@ -144,6 +145,11 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   @Override
   public CompletionStage<MetricsWindow> rates(ScalingTarget target, TimeGrid grid) {
     return readHistory(target, grid).subscribeAsCompletionStage();
+  }
+
+  @Override
+  public Executor patience() {
+    return background.patience();
   }
 
   private Uni<MetricsWindow> readHistory(ScalingTarget target, TimeGrid grid) {

@@ -75,7 +75,7 @@ public final class PrometheusSignals
   }
 
   Executor patience() {
-    return prometheus.endpoint().patience(scheduler);
+    return background.patience();
   }
 
   private SignalQueries queries(Dialect dialect) {

@@ -20,18 +20,19 @@ class BackgroundClientTest {
   private final Vertx vertx = Vertx.vertx();
   private final CompletableFuture<String> plan = new CompletableFuture<>();
   private final AtomicInteger begun = new AtomicInteger();
+  private final BackgroundClient background =
+      new BackgroundClient(
+          new QueryApi.Connector(each -> new PrometheusClient(vertx, each, () -> {}, time), time),
+          new PrometheusSettings(
+              new Endpoint(
+                  "http://127.0.0.1:1", Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
+              new WindowSettings(15, 10, 3600),
+              SeriesSettings.defaults()));
 
   @BeforeEach
   void endTheFirstTwoHistories() {
     ReadingQueue plans = new ReadingQueue(1, 600_000, time);
-    BackgroundClient background =
-        new BackgroundClient(
-            new QueryApi.Connector(each -> new PrometheusClient(vertx, each, () -> {}, time), time),
-            new PrometheusSettings(
-                new Endpoint(
-                    "http://127.0.0.1:1", Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
-                new WindowSettings(15, 10, 3600),
-                SeriesSettings.defaults()));
+
     background.giveWayTo(plans);
     CompletableFuture<String> history = new CompletableFuture<>();
     for (int i = 0; i < 50; i++) {
@@ -62,6 +63,22 @@ class BackgroundClientTest {
     time.advanceTo(Instant.ofEpochSecond(12));
 
     assertThat(begun).hasValue(50);
+  }
+
+  @Test
+  void aFirstPlanWaitsForItsHistoryOnlyWithoutABacklog() {
+    AtomicInteger goneOn = new AtomicInteger();
+
+    background.patience().execute(goneOn::incrementAndGet);
+    assertThat(goneOn).hasValue(1);
+
+    plan.complete("a window");
+    time.advanceTo(Instant.ofEpochSecond(12));
+    background.patience().execute(goneOn::incrementAndGet);
+    assertThat(goneOn).hasValue(1);
+
+    time.advanceTo(time.instant().plusMillis(Await.LIMIT_MILLIS));
+    assertThat(goneOn).hasValue(2);
   }
 
   @Test
