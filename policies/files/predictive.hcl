@@ -59,10 +59,8 @@ scaling "shop-web" {
         # this time, and then only raises the count as on a usual day.
         cache_size = 60
 
-        # How long the plugin waits for the optimizer; this is the default. To choose an engine for
-        # this policy, add `engine = "..."`. It overrides the configuration of the optimizer, also a
-        # canary.
-        run_deadline = "4.5s"
+        # To choose an engine for this policy, add `engine = "..."`. It overrides the configuration
+        # of the optimizer, also a canary.
       }
     }
 

@@ -77,7 +77,10 @@ final class PredictiveStrategy {
     return settings.get().knows(evaluation.block());
   }
 
-  /** Returns the answer within the check's run_deadline. */
+  /**
+   * Returns the answer within the check's run_deadline, unless it {@link #waitInLine waits in
+   * line}.
+   */
   CompletableFuture<Answer> evaluate(Evaluation evaluation) throws InvalidConfigException {
     // Read once, so that a reload during an evaluation does not mix two configurations.
     Settings now = settings.get();
@@ -118,8 +121,27 @@ final class PredictiveStrategy {
     if (!state.needsPlan(seenAt)) {
       return CompletableFuture.completedFuture(answer(question, Optional.empty(), seenAt));
     }
-    return within(deadline, states.ask(question.request(state), optimizer), LATE)
+    CompletableFuture<PlanReply> asked = states.ask(question.request(state), optimizer);
+    return (question.config().planning().waitsInLine() && state.step(seenAt).isEmpty()
+            ? waitInLine(deadline, asked, question.config())
+            : within(deadline, asked, LATE))
         .thenApply(reply -> answer(question, Optional.of(reply), states.now()));
+  }
+
+  /**
+   * The agent evaluates all of its policies at once, so after a start most requests wait behind
+   * others. An optimizer that keeps answering with plans is not late, and the deadline begins anew.
+   * The wait still ends, because a request is given up if it is not sent in time.
+   */
+  private CompletableFuture<PlanReply> waitInLine(
+      Duration deadline, CompletableFuture<PlanReply> reply, StrategyConfig config) {
+    long before = states.newestPlanFrom(config.optimizerOrigin());
+    return within(deadline, reply.copy(), LATE)
+        .thenCompose(
+            given ->
+                given.equals(LATE) && states.newestPlanFrom(config.optimizerOrigin()) > before
+                    ? waitInLine(config.planning().runDeadline(), reply, config)
+                    : CompletableFuture.completedFuture(given));
   }
 
   private State observe(CheckIdentity identity, Follower follower, Workload workload, Moment now) {

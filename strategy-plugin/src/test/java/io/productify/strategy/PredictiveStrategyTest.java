@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.client.CallFailure.Kind;
+import io.productify.client.OptimizerConnection;
 import io.productify.control.Floors;
 import io.productify.control.Moment;
 import io.productify.control.Plan;
@@ -33,6 +34,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +47,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -61,14 +64,27 @@ class PredictiveStrategyTest {
   private final List<CompletableFuture<PlanReply>> sent = new ArrayList<>();
   private final List<OptimizeRequest> requests = new ArrayList<>();
   private volatile Settings settings = new Settings(AgentConfig.NONE, this::send);
-  private final PredictiveStrategy strategy =
-      new PredictiveStrategy(
-          () -> settings,
-          () -> new Moment(now.get(), Instant.EPOCH.plusNanos(now.get())),
-          new EvaluationLog(
-              new AgentLog(
-                  new PrintStream(written, true, StandardCharsets.UTF_8), () -> Instant.EPOCH),
-              () -> Meter.NONE));
+  private final List<CompletableFuture<Duration>> timers = new ArrayList<>();
+  private final PredictiveStrategy strategy = strategy(OptimizerConnection::systemTimer);
+
+  /** Its deadlines pass only when a test lets them. */
+  private final PredictiveStrategy timed = strategy(this::timer);
+
+  private PredictiveStrategy strategy(Function<Duration, CompletableFuture<Duration>> deadlines) {
+    return new PredictiveStrategy(
+        () -> settings,
+        () -> new Moment(now.get(), Instant.EPOCH.plusNanos(now.get())),
+        new EvaluationLog(
+            new AgentLog(
+                new PrintStream(written, true, StandardCharsets.UTF_8), () -> Instant.EPOCH),
+            () -> Meter.NONE),
+        deadlines);
+  }
+
+  private CompletableFuture<Duration> timer(Duration time) {
+    timers.add(new CompletableFuture<>());
+    return timers.get(timers.size() - 1);
+  }
 
   private CompletableFuture<PlanReply> send(OptimizeRequest request) {
     requests.add(request);
@@ -96,6 +112,46 @@ class PredictiveStrategyTest {
             .get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
 
     assertThat(answer.reason()).isEqualTo("optimizer timed out (run_deadline), holding 3");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', 1, false", "4.5s, 1, true", "'', 2, true"})
+  void aCheckWaitsInLineWhileItsOptimizerPlansForOthersUnlessItHasADeadline(
+      String deadline, int answeringPort, boolean timesOut) throws Exception {
+    Map<String, String> block =
+        deadline.isEmpty()
+            ? block("http://127.0.0.1:1")
+            : block("http://127.0.0.1:1", "run_deadline", deadline);
+    CompletableFuture<Answer> last =
+        timed.evaluate(new Evaluation(check("last"), block, samples(42), 3));
+    CompletableFuture<Answer> first =
+        timed.evaluate(
+            new Evaluation(
+                check("first"), block("http://127.0.0.1:" + answeringPort), samples(42), 3));
+
+    sent.get(1).complete(new Planned(plan(15, 4)));
+    timers.get(0).complete(Duration.ZERO);
+    sent.get(0).complete(new Planned(plan(15, 5)));
+
+    assertThat(first.join().count()).isEqualTo(4);
+    assertThat(last.join().count()).isEqualTo(timesOut ? 3 : 5);
+  }
+
+  @Test
+  void theWaitInLineEndsWhenTheOptimizerStopsAnswering() throws Exception {
+    Map<String, String> block = block("http://127.0.0.1");
+    CompletableFuture<Answer> last =
+        timed.evaluate(new Evaluation(check("last"), block, samples(42), 3));
+    CompletableFuture<Answer> first =
+        timed.evaluate(new Evaluation(check("first"), block, samples(42), 3));
+
+    sent.get(1).complete(new Planned(plan(15, 4)));
+    timers.get(0).complete(Duration.ZERO);
+    assertThat(first).isDone();
+    assertThat(last).isNotDone();
+    timers.get(2).complete(Duration.ZERO);
+
+    assertThat(last.join().reason()).isEqualTo("optimizer timed out (run_deadline), holding 3");
   }
 
   @Test

@@ -96,10 +96,10 @@ class PolicyFilesTest {
     ObjectNode ofFile = scalingOfFile(policy).deepCopy();
     ObjectNode ofJob = scalingOfJob(policy).deepCopy();
 
-    // Only the file has to say what is scaled; and it spells out a default of the plugin.
+    // Only the file has to say what is scaled.
     ofFile.remove("type");
     ((ObjectNode) Hcl.block(ofFile, "policy")).remove("target");
-    strategies(ofFile).forEach(strategy -> strategy.remove("run_deadline"));
+
     assertThat(ofJob).isEqualTo(ofFile);
   }
 

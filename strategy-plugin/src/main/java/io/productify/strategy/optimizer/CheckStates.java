@@ -30,6 +30,8 @@ public final class CheckStates {
 
   private final Supplier<Moment> clock;
   private int steps;
+  private long plans;
+  private final Map<String, Long> newestPlans = new LinkedHashMap<>(16, 0.75f, true);
   private final Map<CheckIdentity, State> states = new LinkedHashMap<>(16, 0.75f, true);
   private final Map<CheckIdentity, CompletableFuture<PlanReply>> underWay =
       new ConcurrentHashMap<>();
@@ -98,8 +100,12 @@ public final class CheckStates {
         reply
             .exceptionally(Failed::of)
             .thenAccept(
-                given ->
-                    settle(identity, given, now().since(asked.nanos()).compareTo(deadline) > 0));
+                given -> {
+                  if (given instanceof Planned) {
+                    countPlanFrom(request.config().optimizerOrigin());
+                  }
+                  settle(identity, given, now().since(asked.nanos()).compareTo(deadline) > 0);
+                });
     return answer;
   }
 
@@ -121,6 +127,18 @@ public final class CheckStates {
     if (promise != null) {
       promise.complete(reply);
     }
+  }
+
+  private synchronized void countPlanFrom(String address) {
+    newestPlans.put(address, ++plans);
+    if (newestPlans.size() > OptimizerLanes.LANES) {
+      newestPlans.remove(newestPlans.keySet().iterator().next());
+    }
+  }
+
+  /** Returns a number that rises with each plan from an optimizer's address; 0 before the first. */
+  public synchronized long newestPlanFrom(String address) {
+    return newestPlans.getOrDefault(address, 0L);
   }
 
   /** Returns the number of checks that have a state. */

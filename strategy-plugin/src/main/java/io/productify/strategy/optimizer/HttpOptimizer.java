@@ -32,8 +32,8 @@ public record HttpOptimizer(
 
   /**
    * The agent evaluates all of its policies at once, which may be more than the optimizer answers
-   * within a run_deadline. The others wait on, so that their plans are there for an evaluation 15 s
-   * later. After that the count in a request would be older than the optimizer's metrics.
+   * within a run_deadline. The others wait on, so that their plans are there before an evaluation
+   * 15 s later. After that the count in a request would be older than the optimizer's metrics.
    */
   private static final Duration SHORTEST_PATIENCE = Duration.ofSeconds(12);
 

@@ -71,12 +71,14 @@ public record StrategyConfig(
    *
    * @param cacheSeconds length of a plan, 1 to 3600 seconds
    * @param runDeadline longest wait of an evaluation for a plan
+   * @param waitsInLine whether that wait begins anew while the optimizer plans for other checks
    * @param engine the engine to ask for; absent for the optimizer's own choice
    * @param overrides planning parameters by name, each a BigDecimal, Boolean or String
    */
   public record Planning(
       int cacheSeconds,
       Duration runDeadline,
+      boolean waitsInLine,
       Optional<String> engine,
       Map<String, Object> overrides) {
 

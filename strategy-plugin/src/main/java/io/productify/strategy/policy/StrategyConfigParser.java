@@ -128,6 +128,8 @@ public final class StrategyConfigParser {
   }
 
   private static Planning planning(ConfigBlock block) {
+    Optional<Duration> deadline =
+        block.duration("run_deadline", Duration.ofMillis(100), Duration.ofMinutes(5));
     return new Planning(
         block
             .seconds(
@@ -135,9 +137,8 @@ public final class StrategyConfigParser {
                 Planning.MIN_CACHE_SECONDS,
                 Planning.MAX_CACHE_SECONDS)
             .orElse(10),
-        block
-            .duration("run_deadline", Duration.ofMillis(100), Duration.ofMinutes(5))
-            .orElse(Duration.ofMillis(4500)),
+        deadline.orElse(Duration.ofMillis(4500)),
+        deadline.isEmpty(),
         block.matching("engine", NAME, NAME_RULE),
         overrides(block));
   }
