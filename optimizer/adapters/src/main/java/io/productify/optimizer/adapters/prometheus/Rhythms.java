@@ -17,7 +17,28 @@ import java.util.Optional;
  */
 final class Rhythms {
 
-  private record Found(RateSpans spans, Expiry expiry) {}
+  /**
+   * @param shownSeconds the interval that the last reading with samples showed; 0 before it
+   */
+  private record Found(RateSpans spans, Expiry expiry, int shownSeconds) {
+
+    Found until(Expiry other) {
+      return new Found(spans, other, shownSeconds);
+    }
+
+    /**
+     * In a job of a few minutes, the gap of an outage looks like the interval. Rates over twice
+     * that gap would lag and be too low, so a longer interval counts only when a second reading
+     * shows it too.
+     */
+    RateSpans after(int seconds) {
+      boolean unconfirmed =
+          shownSeconds > 0
+              && shownSeconds <= spans.scrapeSeconds()
+              && seconds > spans.scrapeSeconds();
+      return seconds == 0 || unconfirmed ? spans : spans.scrapedEvery(seconds);
+    }
+  }
 
   private final RateSpans assumed;
   private final Map<String, Found> found;
@@ -44,15 +65,13 @@ final class Rhythms {
 
   /** Has the rhythm read again soon, because the rate of an application is missing or odd. */
   void doubt(String app) {
-    found.computeIfPresent(app, (key, old) -> new Found(old.spans(), old.expiry().soon()));
+    found.computeIfPresent(app, (key, old) -> old.until(old.expiry().soon()));
   }
 
   /** Takes note of samples that show the known rhythm, which saves its queries. */
   void confirm(String app, Instant now) {
     found.computeIfPresent(
-        app,
-        (key, old) ->
-            old.expiry().isNear(now) ? new Found(old.spans(), Expiry.usual(app, now)) : old);
+        app, (key, old) -> old.expiry().isNear(now) ? old.until(Expiry.usual(app, now)) : old);
   }
 
   /** Reads the rhythms of a batch again if one of them is due. */
@@ -124,7 +143,10 @@ final class Rhythms {
           seconds == before.scrapeSeconds()
               ? Expiry.usual(app, now)
               : Expiry.usual(app, now).soon();
-      found.put(app, new Found(seconds == 0 ? before : before.scrapedEvery(seconds), expiry));
+      Found known = found.getOrDefault(app, new Found(before, expiry, 0));
+      found.put(
+          app,
+          new Found(known.after(seconds), expiry, seconds == 0 ? known.shownSeconds() : seconds));
       if (RhythmQueries.rests(answers.get(i)) || before.isFlushed()) {
         resting.add(loads.get(i));
       }
@@ -149,7 +171,10 @@ final class Rhythms {
                             found.computeIfPresent(
                                 app,
                                 (key, old) ->
-                                    new Found(old.spans().flushedEvery(seconds), old.expiry())));
+                                    new Found(
+                                        old.spans().flushedEvery(seconds),
+                                        old.expiry(),
+                                        old.shownSeconds())));
               }
             })
         .replaceWithVoid()
