@@ -22,7 +22,7 @@ public record StartupTime(List<Integer> seconds, Optional<Order> order, SlowStar
 
   private static final int ORDERS = 5;
 
-  /** An order that takes longer has waited for something else. */
+  /** Replicas that take longer to run have waited for something else. */
   private static final int LONGEST_SECONDS = 1800;
 
   /** Replicas that have run for so long are warm, even if the load is not shared evenly. */
@@ -54,10 +54,18 @@ public record StartupTime(List<Integer> seconds, Optional<Order> order, SlowStar
     return longer > precisionSeconds ? longer : 0;
   }
 
-  /** Follows an order, unless an earlier one is open. One that is taken back is dropped. */
+  /**
+   * Follows an order, unless an earlier one is open. If a part of it is taken back, the rest keeps
+   * its time, because those replicas go on starting.
+   */
   public StartupTime answered(int running, int wanted, long epochSecond) {
     Optional<Order> next =
         order
+            .map(
+                open ->
+                    running < wanted && wanted < open.to()
+                        ? new Order(open.epochSecond(), open.from(), wanted, 0)
+                        : open)
             .filter(open -> wanted >= open.to() && open.epochSecond() <= epochSecond)
             .or(
                 () ->
@@ -89,7 +97,7 @@ public record StartupTime(List<Integer> seconds, Optional<Order> order, SlowStar
     }
     Order open = order.get();
     int age = (int) Math.min(Integer.MAX_VALUE, epochSecond - open.epochSecond());
-    if (age > LONGEST_SECONDS) {
+    if (age > LONGEST_SECONDS + (running < open.to() ? 0 : LONGEST_WARM_UP_SECONDS)) {
       return withoutOrder();
     }
     if (running < open.to()) {

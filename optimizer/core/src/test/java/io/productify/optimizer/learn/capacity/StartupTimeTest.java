@@ -47,6 +47,17 @@ class StartupTimeTest {
   }
 
   @Test
+  void whatIsLeftOfAnOrderKeepsItsTime() {
+    assertThat(ORDERED.answered(4, 5, 1050).after(5, serving(5, 0), 1060, 0).learnedSeconds())
+        .hasValue(60);
+  }
+
+  @Test
+  void aStartOfHalfAnHourIsLearnedByThePlanAfterIt() {
+    assertThat(ORDERED.after(6, serving(6, 30), 2830, 0).learnedSeconds()).hasValue(1800);
+  }
+
+  @Test
   void oneSlowOrderAmongFiveChangesNothing() {
     assertThat(
             new StartupTime(List.of(30, 600, 31, 29, 30), Optional.empty(), SlowStarts.NONE)
