@@ -26,6 +26,10 @@ scaleTargets: []
 assist:
   enabled: false
 
+# Lets the least busy pods of a Deployment go first at a scale-down. It gives the controller the right to patch all pods.
+podDeletionCost:
+  enabled: false
+
 # Lets the controller read Services and routes, by which the label finds the load of a workload. Otherwise it goes by names.
 readRoutes:
   enabled: true

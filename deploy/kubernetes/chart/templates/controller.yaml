@@ -27,7 +27,11 @@ spec:
             - name: OPTIMIZER_TOKEN_SECRET
               value: productify-token
             {{- end }}
-          args: {{ toJson .Values.controller.args }}
+          {{- $args := .Values.controller.args }}
+          {{- if (.Values.podDeletionCost).enabled }}
+          {{- $args = append ($args | default list) "--pod-deletion-cost" }}
+          {{- end }}
+          args: {{ toJson $args }}
           ports:
             - {name: http, containerPort: 8890}
           startupProbe:

@@ -29,6 +29,9 @@ rules:
   - {apiGroups: [traefik.io], resources: [ingressroutes], verbs: [list, watch]}
   {{- end }}
   - {apiGroups: [''], resources: [pods], verbs: [list]}
+  {{- if (.Values.podDeletionCost).enabled }}
+  - {apiGroups: [''], resources: [pods], verbs: [patch]}
+  {{- end }}
   - {apiGroups: [''], resources: [events], verbs: [create, list]}
   {{- range .Values.scaleTargets }}
   - {apiGroups: [{{ quote .apiGroup }}], resources: [{{ quote .resource }}], verbs: [get]}

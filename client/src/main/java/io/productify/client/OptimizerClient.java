@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -96,6 +97,16 @@ public record OptimizerClient(Transport transport) {
       throw PlanJson.unusable("names no load");
     }
     return answer;
+  }
+
+  /** Asks for the measured pods of a Deployment, the least busy first. */
+  public List<String> leastBusyPods(String namespace, String deployment) {
+    return transport
+        .post("/loads/pods", "", Json.of(Map.of("namespace", namespace, "name", deployment)))
+        .list("pods")
+        .stream()
+        .map(pod -> pod.text("name"))
+        .toList();
   }
 
   /** Asks whether a node may leave its pool, and fails with the reason if it may not. */

@@ -78,6 +78,7 @@ public final class Main implements Runnable {
                 planner,
                 stabilization,
                 settings.readyWithoutPlan,
+                settings.podDeletionCost,
                 settings.clock(),
                 log));
     Probes.listen(settings.socket(), controller::metrics);

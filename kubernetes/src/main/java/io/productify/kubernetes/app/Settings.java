@@ -77,6 +77,13 @@ final class Settings {
   boolean readyWithoutPlan;
 
   @Option(
+      names = "--pod-deletion-cost",
+      arity = "0..1",
+      description =
+          "Let the least busy pods of a Deployment go first. It needs the right to patch pods.")
+  boolean podDeletionCost;
+
+  @Option(
       names = "--lease-duration",
       converter = Seconds.class,
       paramLabel = "TIME",

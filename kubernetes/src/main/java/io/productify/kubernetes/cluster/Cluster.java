@@ -72,6 +72,9 @@ public interface Cluster {
   /** Sets the count. Fails with a conflict if the workload has changed since it was read. */
   void scale(Workload workload, int replicas);
 
+  /** Lets the first so many pods of an order go first when a Deployment is scaled down. */
+  void removeFirst(Target target, Workload workload, List<String> order, int count);
+
   /** Fails if the controller may not write the minimum. */
   void requireRightToPatch(PodAutoscaler scaler);
 

@@ -188,6 +188,11 @@ public final class WatchedCluster implements Cluster {
   }
 
   @Override
+  public void removeFirst(Target target, Workload workload, List<String> order, int count) {
+    new DeletionCosts(api).mark(target, workload, order, count);
+  }
+
+  @Override
   public Optional<String> rival(Autoscaler resource) {
     // A paused ScaledObject has no HPA.
     Stream<PodAutoscaler> others =

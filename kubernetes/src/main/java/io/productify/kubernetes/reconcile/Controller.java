@@ -51,12 +51,14 @@ public final class Controller {
    *
    * @param stabilization that of a share of the nodes, unless its resource has its own
    * @param readyWithoutPlan whether a missing plan leaves the condition {@code Ready} true
+   * @param podDeletionCost whether a scale-down removes the least busy pods
    */
   public record Setup(
       Cluster cluster,
       Planner planner,
       Stabilizer.Stabilization stabilization,
       boolean readyWithoutPlan,
+      boolean podDeletionCost,
       InstantSource clock,
       Log log) {}
 

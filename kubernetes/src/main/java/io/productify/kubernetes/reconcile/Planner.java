@@ -142,6 +142,13 @@ public final class Planner {
     }
   }
 
+  /** Returns the measured pods of a Deployment, the least busy first. */
+  List<String> leastBusyPods(Target deployment) {
+    return recentOutage().isPresent()
+        ? List.of()
+        : client.leastBusyPods(deployment.namespace(), deployment.name());
+  }
+
   private Decision ask(Json request, boolean dryRun) {
     Optional<Outage> recent = recentOutage();
     if (recent.isPresent()) {

@@ -11,6 +11,7 @@ import io.productify.control.State;
 import io.productify.control.Surplus;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.PodAutoscaler;
+import io.productify.kubernetes.cluster.Target;
 import io.productify.kubernetes.cluster.Workload;
 import io.productify.kubernetes.reconcile.NotReady.Reason;
 import java.time.Duration;
@@ -274,12 +275,32 @@ final class Reconciler {
     if (result.count() < pass.count()) {
       // If this controller dies or the answer is lost, the lower count must be known as ours.
       publish(pass.resource(), status(pass, result, failure), pass.now());
+      removeTheLeastBusyFirst(pass, pass.workload().replicas() - result.count());
     }
     if (pass.valueFor(result.count()) != pass.value()) {
       write(pass, result.count());
       reporter.scaled(pass, result, answers.newest());
     }
     return status(pass, result, failure);
+  }
+
+  /** No count depends on it. Only a ReplicaSet chooses its pods by a cost. */
+  private void removeTheLeastBusyFirst(Pass pass, int surplus) {
+    Target target = pass.resource().target();
+    if (!setup.podDeletionCost() || !target.kind().equals("Deployment") || surplus <= 0) {
+      return;
+    }
+    try {
+      setup
+          .cluster()
+          .removeFirst(target, pass.workload(), setup.planner().leastBusyPods(target), surplus);
+    } catch (Failure failure) {
+      setup
+          .log()
+          .warn(
+              pass.resource().name() + " deletion cost",
+              "Kubernetes chooses the pods to remove by itself: " + Failure.explain(failure));
+    }
   }
 
   /** An optimizer that only observes, or has the application switched off, keeps no minimum. */

@@ -99,6 +99,7 @@ final class FakeCluster implements Cluster {
         new Planner(new OptimizerClient(optimizer), Duration.ofSeconds(15), false, log),
         new Stabilizer.Stabilization(side, side),
         readyWithoutPlan,
+        false,
         clock,
         log);
   }
@@ -240,6 +241,11 @@ final class FakeCluster implements Cluster {
         rollingOut,
         paused,
         new Workload.Size(1, 0, 1));
+  }
+
+  @Override
+  public void removeFirst(Target target, Workload workload, List<String> order, int count) {
+    throw new AssertionError("no deletion cost was asked for");
   }
 
   @Override

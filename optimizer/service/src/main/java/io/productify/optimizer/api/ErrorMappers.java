@@ -61,7 +61,7 @@ final class ErrorMappers {
   }
 
   private static String methods(String path) {
-    return path.matches("/(optimize|hosts/|events|loads/match|decisions/.*/outcome).*")
+    return path.matches("/(optimize|hosts/|events|loads/(match|pods)|decisions/.*/outcome).*")
         ? "POST, OPTIONS"
         : "GET, HEAD, OPTIONS";
   }

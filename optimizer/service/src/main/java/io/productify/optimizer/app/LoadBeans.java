@@ -2,7 +2,9 @@ package io.productify.optimizer.app;
 
 import io.productify.optimizer.adapters.prometheus.Endpoint;
 import io.productify.optimizer.adapters.prometheus.PrometheusLoads;
+import io.productify.optimizer.adapters.prometheus.PrometheusPodLoads;
 import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.load.fleet.PodLoads;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LoadSources;
 import io.productify.optimizer.view.advice.Platform;
@@ -15,6 +17,7 @@ import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Builds the load sources, and the search for loads that the console shows. */
@@ -54,6 +57,20 @@ class LoadBeans {
     Endpoint patient = plans.at(plans.url(), Math.max(SEARCH_TIMEOUT_MS, plans.timeoutMs()));
     return new PrometheusLoads(
         vertx, new PrometheusSettings(patient, settings.window(), settings.series()));
+  }
+
+  @Produces
+  @Singleton
+  PodLoads podLoads(Vertx vertx) {
+    return config.onlyTestData()
+        ? (namespace, pods, now) -> CompletableFuture.completedStage(Map.of())
+        : new PrometheusPodLoads(vertx, PrometheusWiring.prometheus(config));
+  }
+
+  void close(@Disposes PodLoads pods) {
+    if (pods instanceof PrometheusPodLoads loads) {
+      loads.close();
+    }
   }
 
   void close(@Disposes FoundLoad.Finder finder) {

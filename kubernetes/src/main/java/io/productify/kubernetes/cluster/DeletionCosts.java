@@ -1,0 +1,55 @@
+package io.productify.kubernetes.cluster;
+
+import io.productify.client.Json;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells a ReplicaSet which pods to remove first. Those get a cost below 0, which is the cost of all
+ * others. A cost that something else has set stays.
+ */
+record DeletionCosts(Api api) {
+
+  private static final String COST = "controller.kubernetes.io/pod-deletion-cost";
+
+  /** It repeats a cost that the controller has set. */
+  private static final String OWN_COST = "productify.io/deletion-cost";
+
+  /** A page of pods for each thread must fit into the heap. */
+  private static final int PAGE = 50;
+
+  /** Marks the first pods of an order, and takes earlier marks from the others. */
+  void mark(Target target, Workload workload, List<String> order, int count) {
+    String pods = "/api/v1/namespaces/" + target.namespace() + "/pods";
+    String selector = api.get(workload.path() + "/scale").text("status/selector");
+    Map<String, String> costs =
+        api.list("%s?limit=%d&labelSelector=%s".formatted(pods, PAGE, Api.encoded(selector)))
+            .filter(pod -> !pod.has("metadata/deletionTimestamp"))
+            .filter(pod -> annotation(pod, COST).equals(annotation(pod, OWN_COST)))
+            .collect(
+                Collectors.toMap(pod -> pod.text("metadata/name"), pod -> annotation(pod, COST)));
+    List<String> leaving = order.stream().filter(costs::containsKey).limit(count).toList();
+    costs.forEach(
+        (pod, before) -> {
+          int rank = leaving.indexOf(pod);
+          String cost = rank < 0 ? "" : Integer.toString(rank - leaving.size());
+          if (!cost.equals(before)) {
+            api.patch(pods + "/" + pod, patch(cost));
+          }
+        });
+  }
+
+  private static String annotation(Json pod, String key) {
+    return pod.texts("metadata/annotations").getOrDefault(key, "");
+  }
+
+  /** Returns the patch that sets a cost, or removes it if it is empty. */
+  private static Json patch(String cost) {
+    Map<String, @Nullable String> annotations = new HashMap<>();
+    List.of(COST, OWN_COST).forEach(key -> annotations.put(key, cost.isEmpty() ? null : cost));
+    return Json.of(Map.of()).with("metadata/annotations", Json.of(annotations).tree());
+  }
+}
