@@ -48,6 +48,9 @@ public record LoadChoice(List<FoundLoad> loads) {
 
   /** Returns the load to plan by after an earlier choice, which only a clear difference changes. */
   FoundLoad after(FoundLoad chosen) {
+    if (ofAModel().isPresent()) {
+      return chosen.isOfAModel() ? chosen : ofAModel().get();
+    }
     if (chosen.isCountedByProxy()) {
       return isBypassed(chosen) ? best().orElse(chosen) : chosen;
     }

@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
  */
 public record WorkloadLoad(String namespace, String kind, String name, String canary) {
 
-  /** Health checks and scrapes alone give a pod fewer requests per second than this. */
+  /**
+   * Health checks and scrapes alone give a pod fewer requests per second than this, and no first
+   * tokens.
+   */
   private static final double BUSY_RATE = 1;
 
   public WorkloadLoad(String namespace, String kind, String name) {
@@ -30,7 +33,10 @@ public record WorkloadLoad(String namespace, String kind, String name, String ca
    */
   static Optional<FoundLoad> among(List<FoundLoad> own, String chosen) {
     boolean busy =
-        own.stream().anyMatch(load -> load.requestsPerSecond() > BUSY_RATE * load.pods().size());
+        own.stream()
+            .anyMatch(
+                load ->
+                    load.isOfAModel() || load.requestsPerSecond() > BUSY_RATE * load.pods().size());
     LoadChoice choice = new LoadChoice(own);
     return own.stream()
         .filter(load -> load.load().text().equals(chosen))
@@ -40,8 +46,7 @@ public record WorkloadLoad(String namespace, String kind, String name, String ca
   }
 
   boolean owns(FoundLoad load) {
-    // The plans for model servers are experimental, so a user must name that load.
-    if (load.isQueue() || load.isOfAModel()) {
+    if (load.isQueue()) {
       return false;
     }
     if (load.pods().isEmpty()) {

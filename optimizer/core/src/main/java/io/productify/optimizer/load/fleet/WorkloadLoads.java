@@ -52,6 +52,7 @@ public final class WorkloadLoads {
             .filter(load -> load.isCountedInside() && load.load().text().equals(chosen))
             .findFirst()
             .filter(any -> bypassedAt.containsKey(workload))
+            .filter(any -> own.stream().noneMatch(FoundLoad::isOfAModel))
             .or(() -> WorkloadLoad.among(own, chosen));
     return new Choice(
         best,
@@ -64,6 +65,9 @@ public final class WorkloadLoads {
   }
 
   private static String reason(FoundLoad load, Optional<LinkedLoad> linked, LoadChoice choice) {
+    if (load.isOfAModel()) {
+      return "its pods serve this model, and only they see a late first token";
+    }
     if (isOfAnIngress(load)) {
       return linked
           .map(

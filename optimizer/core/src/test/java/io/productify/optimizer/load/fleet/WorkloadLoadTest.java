@@ -85,14 +85,16 @@ class WorkloadLoadTest {
   }
 
   @Test
-  void theLabelDoesNotChooseAModelServerByItself() {
+  void aModelWinsOverEveryOtherLoadOfItsPodsHoweverQuietItIs() {
     FoundLoad model =
         load("vllm:chat", "prod", 0.2, POD).with(new FoundLoad.Counter(false, 1, Set.of(), true));
-
     FoundLoad proxy = load("istio:shop", "prod", 5);
+    FoundLoad http = load("http:shop", "prod", 0.4, POD);
 
-    assertThat(chosen("", proxy, model)).isEqualTo("istio:shop");
-    assertThat(new LoadChoice(List.of(proxy, model)).best()).contains(model);
+    assertThat(chosen("", http, model)).isEqualTo("vllm:chat");
+    for (String before : List.of("", "cpu", "istio:shop", "http:shop", "vllm:chat")) {
+      assertThat(chosen(before, proxy, http, model)).as("after %s", before).isEqualTo("vllm:chat");
+    }
   }
 
   @Test
