@@ -34,7 +34,7 @@ test-all: scenario-tests test store-tests ## also run the checkers, real servers
 	@e2e/parts check
 	@.ci/summary
 
-e2e: ## run only the scenarios on real parts (PLATFORM=nomad, swarm, kubernetes, newest-kubernetes, pods, cpu, replicas, gateway or stores)
+e2e: ## run only the scenarios on real parts (PLATFORM=nomad, swarm, kubernetes, newest-kubernetes, pods, cpu, replicas, gateway, models or stores)
 	@e2e/run "$(PLATFORM)" $(TEST_ARGS)
 
 simulate: ## search random worlds for harm (SEED=random SEEDS=10 LOAD=requests, queues, cpu, healthy or unseen); with HOURS, check the invariants instead; with ASSIST=1, compare with an HPA alone

@@ -11,7 +11,7 @@ permissions:
 jobs:
   thorough:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 270
     # .ci/run needs root on Debian 12, and a newer Go than Debian's.
     container:
       image: golang:1.26-bookworm
@@ -40,6 +40,8 @@ jobs:
       - run: make e2e PLATFORM=cpu
       - run: make e2e PLATFORM=replicas
       - run: make e2e PLATFORM=gateway
+      # Real vLLM servers, with a wait in place of the GPU.
+      - run: make e2e PLATFORM=models
       # The images in Docker, and the tutorial for Swarm on three managers.
       - run: deploy/check-images
 

@@ -19,6 +19,8 @@ import java.util.concurrent.TimeUnit;
  * without {@code nomad_sd_configs}, which would do this.
  */
 final class Discovery implements AutoCloseable {
+  private static final String METRICS_TAG = "metrics=";
+
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
   private final NomadAgent nomad;
   private final PrometheusServer prometheus;
@@ -87,9 +89,19 @@ final class Discovery implements AutoCloseable {
               Map.entry("job", service),
               Map.entry("namespace", namespace),
               Map.entry("__address__", "127.0.0.1:" + replica.path("Port").asInt()),
-              Map.entry("__metrics_path__", "/actuator/prometheus")));
+              Map.entry("__metrics_path__", metricsPath(replica))));
     }
     return replicas;
+  }
+
+  /** A tag of the service may name it. */
+  private static String metricsPath(JsonNode replica) {
+    for (JsonNode tag : replica.path("Tags")) {
+      if (tag.asText().startsWith(METRICS_TAG)) {
+        return tag.asText().substring(METRICS_TAG.length());
+      }
+    }
+    return "/actuator/prometheus";
   }
 
   @Override

@@ -198,6 +198,11 @@ public final class NomadStand {
     discovery.lose(job.file(), replicas);
   }
 
+  /** Returns the address at which Traefik takes the requests of a job. */
+  String addressOf(Job job) {
+    return traefik.addressOf(job.file());
+  }
+
   /** Waits until a request through Traefik is served. */
   public void awaitAnswer(Job job) {
     String address = traefik.addressOf(job.file());
