@@ -4,11 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.adapters.prometheus.Access;
+import io.productify.optimizer.adapters.prometheus.Endpoint;
+import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
+import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.QueryApi;
 import io.productify.optimizer.adapters.prometheus.RealPrometheus;
 import io.productify.optimizer.adapters.prometheus.RemoteWrite;
 import io.productify.optimizer.adapters.prometheus.SeriesSettings;
 import io.productify.optimizer.adapters.prometheus.Store;
+import io.productify.optimizer.adapters.prometheus.WindowSettings;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsUnavailableException;
@@ -16,10 +22,14 @@ import io.productify.optimizer.load.PluginSamples;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.testing.Await;
 import io.vertx.mutiny.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Plans from the series of model servers in a real Prometheus. Each of four replicas answers two
@@ -164,6 +175,32 @@ class RealModelServersTest {
                   .column(Series.REQUEST_RATE)
                   .orElseThrow())
           .containsOnly(new double[] {10_000}, within(1e-3));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vllm:chat", "sglang:chat"})
+  void aReportReadsTokensAndLateFirstTokens(String load) {
+    try (PrometheusFleet fleet =
+        new PrometheusFleet(
+            QueryApi.Connector.http(vertx, () -> {}),
+            new PrometheusSettings(
+                new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
+                new WindowSettings(15, 60, 600),
+                SeriesSettings.defaults()),
+            1000)) {
+      FoundLoad found =
+          fleet.loads(Pipelines.NOW).stream()
+              .filter(each -> each.load().text().equals(load))
+              .findAny()
+              .orElseThrow();
+
+      UsageHistory history =
+          fleet.history(found, Optional.empty(), TimeGrid.endingAt(Pipelines.NOW, 300, 3));
+
+      assertThat(history.at(Usage.REQUEST_RATE, 2)).isCloseTo(10_000, within(1e-3));
+      assertThat(history.at(Usage.FAILED_SHARE, 2)).isCloseTo(0.005, within(1e-6));
+      assertThat(history.at(Usage.RUNNING, 2)).isEqualTo(REPLICAS);
     }
   }
 

@@ -4,8 +4,10 @@ import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.source.ModelSeries;
 import io.productify.optimizer.load.source.Selector;
+import java.math.BigDecimal;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -25,6 +27,34 @@ record ModelQueries(SourceQueries load) {
         (each, model) ->
             "%s + %s"
                 .formatted(rate(each, model.prompt(), span), rate(each, model.generated(), span)));
+  }
+
+  /**
+   * Returns the share of the first tokens that miss the limit which a policy has by default. It is
+   * a bound of the histogram, whose whole seconds have two spellings.
+   */
+  String lateShare(int span) {
+    return "1 - %s / %s"
+        .formatted(
+            sum(
+                (each, model) ->
+                    rate(
+                        each,
+                        firstTokens(each, "_bucket")
+                            .where(
+                                List.of(
+                                    PromQl.matching("le", spellings(model.firstTokenSeconds())))),
+                        span)),
+            sum((each, model) -> rate(each, firstTokens(each, "_count"), span)));
+  }
+
+  private static Selector firstTokens(SourceSeries each, String suffix) {
+    return each.histogram().orElseThrow().series().get(0).part(suffix);
+  }
+
+  private static String spellings(double bound) {
+    return PromQl.literal(BigDecimal.valueOf(bound).stripTrailingZeros().toPlainString())
+        + "([.]0)?";
   }
 
   /** Returns the queries of each point of a window, by their names. */

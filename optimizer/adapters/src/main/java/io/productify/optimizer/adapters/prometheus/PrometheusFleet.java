@@ -165,6 +165,10 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     if (load.queries(client.dialect()) instanceof CpuQueries cpu) {
       return readCpu(cpu, workload.orElseThrow(), grid);
     }
+    Optional<ModelQueries> model = ModelQueries.of(load.queries(client.dialect()));
+    if (model.isPresent()) {
+      return readModel(model.get(), workload, grid);
+    }
     double[] rates =
         awaited(client.inDialect(dialect -> HistoryReader.read(client, load, grid, dialect)));
     LoadQueries ofLoad = load.queries(client.dialect());
@@ -191,6 +195,25 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
         .forEach(usage -> columns.put(usage, SampleSeries.sum(answer.series(usage.label()), grid)));
     return withFailed(
         new UsageHistory(grid, columns), SampleSeries.sum(answer.series(AT_CALLERS), grid));
+  }
+
+  /** The load is tokens, and a request fails if its first token is late. */
+  private UsageHistory readModel(
+      ModelQueries model, Optional<WorkloadQueries> workload, TimeGrid grid) {
+    int span = Math.max(grid.stepSeconds(), model.load().rates().spans().seconds());
+    Map<Usage, String> asked = replicas(model.load(), workload, span);
+    asked.put(Usage.REQUEST_RATE, model.tokens(span));
+    asked.put(Usage.FAILED_SHARE, model.lateShare(span));
+    Map<String, String> named = new LinkedHashMap<>();
+    asked.forEach((usage, query) -> named.put(usage.label(), query));
+    PrometheusAnswer answer = whole(client.range(model.load().counterNames(), named, grid));
+    return new UsageHistory(
+        grid,
+        asked.keySet().stream()
+            .collect(
+                Collectors.toMap(
+                    usage -> usage,
+                    usage -> SampleSeries.sum(answer.series(usage.label()), grid))));
   }
 
   private CpuSeries containers(WorkloadQueries workload) {
@@ -276,6 +299,13 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     PoolQueries.of(load)
         .flatMap(PoolQueries::size)
         .ifPresent(query -> queries.put(Usage.POOL_SIZE, query));
+    queries.putAll(replicas(load, workload, span));
+    return queries;
+  }
+
+  private static Map<Usage, String> replicas(
+      LoadQueries load, Optional<WorkloadQueries> workload, int span) {
+    Map<Usage, String> queries = new EnumMap<>(Usage.class);
     workload
         .map(known -> known.ready(span))
         .or(() -> ownReplicas(load).map(count -> ReplicaCounts.meanOf(count, span)))

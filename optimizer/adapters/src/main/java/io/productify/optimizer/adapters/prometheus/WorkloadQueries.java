@@ -34,6 +34,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
   private static final String CORES = "cores";
   private static final String BYTES = "bytes";
   private static final String STARTUP = "startup";
+  private static final String GPUS = "gpus";
   private static final String MEMORY_LIMIT = "memory limit";
   private static final String MEMORY_PERCENT = "memory percent";
   private static final String MEMORY_TARGET = "memory target";
@@ -267,6 +268,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
         value.applyAsDouble(MEMORY_TARGET) > 0
             ? value.applyAsDouble(MEMORY_TARGET)
             : value.applyAsDouble(MEMORY_PERCENT) / 100 * value.applyAsDouble(BYTES),
+        value.applyAsDouble(GPUS),
         value.applyAsDouble(ON_EACH_NODE) > 0);
   }
 
@@ -299,6 +301,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
                       PromQl.matching(
                           "name", PromQl.literal(workload.name()) + "[.][a-z0-9]{25}[.].+")));
       default -> {
+        queries.put(GPUS, requested("nvidia_com_gpu") + " or " + requested("amd_com_gpu"));
         queries.put(MEMORY_PERCENT, memoryTarget("utilization"));
         queries.put(MEMORY_TARGET, memoryTarget("average"));
       }

@@ -47,6 +47,7 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
    * @param startupSeconds the median time from the creation of a replica until it was ready
    * @param memoryLimitBytes that of its largest container
    * @param memoryTargetBytes the use of a replica at which its HPA aims
+   * @param gpus those that one replica requests
    * @param onEachNode whether it is a global service of Swarm, or runs as a system job of Nomad
    *     does
    */
@@ -59,6 +60,7 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
       double startupSeconds,
       double memoryLimitBytes,
       double memoryTargetBytes,
+      double gpus,
       boolean onEachNode) {
 
     /** Creates a spec without a limit or a target for memory. */
@@ -76,6 +78,7 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
           usableCores,
           gibibytes,
           startupSeconds,
+          Double.NaN,
           Double.NaN,
           Double.NaN,
           false);

@@ -5,6 +5,7 @@ import io.productify.optimizer.load.source.Sight;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.tools.report.survey.CountedInside;
 import io.productify.optimizer.tools.report.survey.FleetReport;
+import io.productify.optimizer.tools.report.survey.LoadUnit;
 import io.productify.optimizer.tools.report.survey.ReportOptions;
 import io.productify.optimizer.tools.report.survey.ServiceReport;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
@@ -195,8 +196,26 @@ record ReportWords(FleetReport report) {
   static List<String> notes(ServiceReport service) {
     return Stream.concat(
             Stream.of(service.notes().why()).filter(why -> !why.isEmpty()),
-            service.notes().doubts().stream().map("check: "::concat))
+            Stream.concat(
+                gpuHours(service).stream(),
+                service.notes().doubts().stream().map("check: "::concat)))
         .toList();
+  }
+
+  /** Returns the cost of model servers. */
+  private static Optional<String> gpuHours(ServiceReport service) {
+    boolean known = service.use().gpus() > 0;
+    double gpus = known ? service.use().gpus() : 1;
+    double saved = gpus * service.replayed(Planned::savedHoursPerWeek);
+    return Optional.of(
+            "it ran %s GPU-hours a week%s%s. Its requests are good if their first token is on time, and no price includes GPUs"
+                .formatted(
+                    whole(gpus * service.ran(Past::replicaHoursPerWeek)),
+                    known ? "" : ", if a replica has one GPU",
+                    service.verdict() == Verdict.SAVES
+                        ? ", and would save at least " + down(saved)
+                        : ""))
+        .filter(any -> service.unit() == LoadUnit.TOKENS && service.past() != null);
   }
 
   /** Returns why a service is left alone, after its losses if it had any. */

@@ -146,6 +146,9 @@ final class Assessment {
 
   /** Returns why there is no likely saving; empty if there is one. */
   private String withheld(Past past) {
+    if (unit == LoadUnit.TOKENS) {
+      return "only the running optimizer measures how busy its GPUs are";
+    }
     if (likelyCapacity.isEmpty()) {
       return "its CPU use or its CPU request is not known";
     }
@@ -180,11 +183,7 @@ final class Assessment {
   }
 
   private Optional<String> obstacle() {
-    if (match.load().isOfAModel()) {
-      return Optional.of(
-          "the report cannot replay model servers: let the optimizer observe it with the load "
-              + match.load().load().text());
-    }
+
     if (whole.length() - firstPlayed < ServiceHistory.DAY) {
       return Optional.of(
           String.format(
@@ -212,7 +211,7 @@ final class Assessment {
     ServiceReplay replay =
         new ServiceReplay(
             safe,
-            serviceLevel,
+            terms.levelOfTheReplay(unit),
             new Limits(terms.minimum().value(), limits.max()),
             past.startupSeconds().value(),
             options.zone());

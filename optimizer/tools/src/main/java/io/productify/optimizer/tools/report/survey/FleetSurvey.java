@@ -191,6 +191,10 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
       if (report.verdict() == Verdict.NOT_TO_SCALE) {
         return tried.stream().findFirst().orElse(report);
       }
+      // Neither the requests nor the CPU of model servers tell what their GPUs can do.
+      if (match.load().isOfAModel()) {
+        return report;
+      }
       tried.add(report);
     }
     return Collections.min(tried, Comparator.comparing(ServiceReport::verdict));

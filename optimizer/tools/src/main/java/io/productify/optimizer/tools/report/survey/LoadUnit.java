@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.PastWork;
+import io.productify.optimizer.learn.resource.ModelCapacity;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.source.FoundLoad;
@@ -11,6 +12,7 @@ import java.util.Optional;
 public enum LoadUnit {
   REQUESTS("requests/s"),
   ITEMS("items/s"),
+  TOKENS(ModelCapacity.UNIT),
   CORES("cores");
 
   /** A use of CPU is proven up to this percentile, as is a ceiling. */
@@ -26,6 +28,9 @@ public enum LoadUnit {
     if (load.load().isCpu()) {
       return CORES;
     }
+    if (load.isOfAModel()) {
+      return TOKENS;
+    }
     return load.isQueue() ? ITEMS : REQUESTS;
   }
 
@@ -37,7 +42,7 @@ public enum LoadUnit {
   Optional<LatencyCapacity> proven(ServiceHistory history, double serviceLevel) {
     UsageHistory usage = history.usage();
     return switch (this) {
-      case REQUESTS ->
+      case REQUESTS, TOKENS ->
           LatencyCapacity.belowKnee(usage, serviceLevel)
               .filter(any -> usage.has(Usage.FAILED_SHARE) || usage.has(Usage.RESPONSE_SECONDS));
       case ITEMS -> new PastWork(usage.with(Usage.RUNNING, history::provided)).proven();

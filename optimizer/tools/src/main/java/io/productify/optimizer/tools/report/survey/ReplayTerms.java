@@ -34,6 +34,7 @@ record ReplayTerms(
   /** The waiting times that are suggested, up to the longest that a policy may have. */
   private static final List<Integer> WAIT_MINUTES = List.of(1, 2, 5, 10, 30, 60, 120);
 
+  /** The share of items or first tokens that are promised on time. */
   private static final double QUEUE_SERVICE_LEVEL = 99;
 
   /** A lack of replicas is mended by the plan, so it lowers no level below the usual one. */
@@ -41,7 +42,10 @@ record ReplayTerms(
     if (options.serviceLevel().isPresent() || unit != LoadUnit.REQUESTS) {
       return options
           .serviceLevel()
-          .orElse(unit == LoadUnit.ITEMS ? QUEUE_SERVICE_LEVEL : USUAL_SERVICE_LEVEL);
+          .orElse(
+              unit == LoadUnit.ITEMS || unit == LoadUnit.TOKENS
+                  ? QUEUE_SERVICE_LEVEL
+                  : USUAL_SERVICE_LEVEL);
     }
     PastOutcomes outcomes = new PastOutcomes(judged, unit.proven(judged, USUAL_SERVICE_LEVEL));
     double bad = 100 - outcomes.goodPercent();
@@ -49,6 +53,14 @@ record ReplayTerms(
     return Double.isNaN(bad)
         ? USUAL_SERVICE_LEVEL
         : Math.max(keptWith(bad), Math.min(USUAL_SERVICE_LEVEL, keptWith(others)));
+  }
+
+  /**
+   * Returns the share of the load that a replay must serve. It counts only the load beyond the
+   * capacity as lost, but the queue of a model server makes every first token late.
+   */
+  double levelOfTheReplay(LoadUnit unit) {
+    return Math.max(serviceLevel(unit), unit == LoadUnit.TOKENS ? USUAL_SERVICE_LEVEL : 0);
   }
 
   /** Returns the level that a lack of replicas is judged by. Other errors do not lower it. */

@@ -22,7 +22,9 @@ record SameReplicas(List<Match> matches, LoadChoice choice) {
    */
   static SameReplicas of(List<Match> matches, FleetSource source, TimeGrid period) {
     List<Match> counted =
-        matches.stream().filter(each -> LoadUnit.of(each.load()) == LoadUnit.REQUESTS).toList();
+        matches.stream()
+            .filter(each -> !each.load().isQueue() && !each.load().load().isCpu())
+            .toList();
     List<FoundLoad> newest = counted.stream().map(Match::load).toList();
     boolean rivals =
         newest.stream().anyMatch(FoundLoad::isCountedByProxy)

@@ -93,11 +93,17 @@ public record ServiceReport(
    * @param memoryPercent their use at the peaks, in percent of their limit, or else of their
    *     request
    * @param openRequests those of one replica at the peaks
+   * @param gpus those that one replica requests
    */
   public record Use(
-      Replicas replicas, double cpuPercent, double memoryPercent, double openRequests) {
+      Replicas replicas,
+      double cpuPercent,
+      double memoryPercent,
+      double openRequests,
+      double gpus) {
 
-    static final Use UNKNOWN = new Use(Replicas.UNKNOWN, Double.NaN, Double.NaN, Double.NaN);
+    static final Use UNKNOWN =
+        new Use(Replicas.UNKNOWN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
 
     static Use of(UsageHistory usage, Workload.Spec spec) {
       ServiceHistory history = new ServiceHistory(usage);
@@ -112,7 +118,8 @@ public record ServiceReport(
               / Arrays.stream(steps).mapToDouble(history::ready).sum()
               / spec.cores(),
           100 * history.percentile(99, history::memoryBytes) / spec.memoryBytes(),
-          history.percentile(99, history::openRequests));
+          history.percentile(99, history::openRequests),
+          spec.gpus());
     }
   }
 

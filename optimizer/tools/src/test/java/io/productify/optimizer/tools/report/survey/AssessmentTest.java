@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
@@ -58,13 +59,43 @@ class AssessmentTest {
     return new Assessment(
             Match.of(load, new Workload(Workload.Kind.DEPLOYMENT, "", "prod", "api", ""), ""),
             ServiceHistory.of(usage).orElseThrow(),
-            new Workload.Spec(minimumOfHpa, Double.NaN, 1, 1, 1, 30, GIB, Double.NaN, false),
+            new Workload.Spec(
+                minimumOfHpa, Double.NaN, 1, 1, 1, 30, GIB, Double.NaN, Double.NaN, false),
             ReportOptions.of(PERIOD))
         .report(Optional.empty());
   }
 
   private static LikelyCapacity capacity(UsageHistory usage) {
     return LikelyCapacity.of(ServiceHistory.of(usage).orElseThrow(), 1).orElseThrow();
+  }
+
+  /** Ten replicas of two GPUs, each with up to 2,000 tokens/s. Beyond 1,800 more may be late. */
+  @ParameterizedTest
+  @CsvSource({"0.002, SAVES, 2000", "0.03, TOO_FEW, 1780"})
+  void modelServersAreReplayedAtTheTokensThatWereOnTime(double late, Verdict finding, double rate) {
+    FoundLoad load =
+        new FoundLoad(new NamedLoad("vllm", "chat"), "", List.of(), 1, OptionalInt.empty(), false)
+            .with(new FoundLoad.Counter(false, 10, Set.of(), true));
+    UsageHistory usage =
+        new UsageHistory(PERIOD, Map.of())
+            .with(Usage.REQUEST_RATE, step -> 100 * daily(step))
+            .with(Usage.RUNNING, step -> 10)
+            .with(Usage.FAILED_SHARE, step -> daily(step) > 180 ? late : 0.002);
+
+    ServiceReport report =
+        new Assessment(
+                Match.of(load, new Workload(Workload.Kind.DEPLOYMENT, "", "prod", "chat", ""), ""),
+                ServiceHistory.of(usage).orElseThrow(),
+                new Workload.Spec(1, Double.NaN, 1, 1, 1, 300, GIB, Double.NaN, 2, false),
+                ReportOptions.of(PERIOD))
+            .report(Optional.empty());
+
+    assertThat(report.verdict()).isEqualTo(finding);
+    assertThat(report.ran(Past::provenRate)).isCloseTo(rate, within(50.0));
+    assertThat(report.planned().configuration())
+        .contains("vllm:chat", "serviceLevel: 99")
+        .doesNotContain("requests_per_second_per_replica");
+    assertThat(report.use().gpus()).isEqualTo(2);
   }
 
   @Test
