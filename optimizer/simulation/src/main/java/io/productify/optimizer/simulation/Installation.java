@@ -155,6 +155,9 @@ public final class Installation {
   }
 
   private String counter() {
+    if (scrapes.setup().model().isPresent()) {
+      return "vllm";
+    }
     return scrapes.setup().inside() ? "micrometer" : "traefik";
   }
 

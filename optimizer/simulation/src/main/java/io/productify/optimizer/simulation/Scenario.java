@@ -3,6 +3,7 @@ package io.productify.optimizer.simulation;
 import io.productify.control.Platform.OrderTiming;
 import io.productify.optimizer.adapters.prometheus.WindowSettings;
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.EngineRegistry;
 import io.productify.optimizer.plan.engine.Hybrid;
@@ -16,6 +17,8 @@ import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.prometheus.CpuScrapes;
 import io.productify.optimizer.simulation.prometheus.Scrapes;
 import io.productify.optimizer.simulation.service.BrokerProfile;
+import io.productify.optimizer.simulation.service.ModelProfile;
+import io.productify.optimizer.simulation.service.ModelService;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.simulation.service.QueueService;
 import io.productify.optimizer.simulation.service.RateService;
@@ -24,6 +27,7 @@ import io.productify.optimizer.simulation.service.RequestService;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import io.productify.optimizer.simulation.service.SimulatedService;
 import io.productify.optimizer.simulation.service.Trace;
+import io.productify.optimizer.state.StateStore;
 import io.productify.optimizer.view.baseline.Autoscaler;
 import io.productify.optimizer.wiring.PrometheusWiring;
 import io.productify.optimizer.wiring.config.Configuration;
@@ -39,6 +43,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -66,6 +71,7 @@ public final class Scenario {
 
   private static final int STEP_SECONDS = 15;
   private static final int PLAN_SECONDS = 30;
+  private static final double FIRST_TOKEN_SECONDS = 2.5;
   private static final int COARSE_STEP_SECONDS = 60;
   private static final int COARSE_STEPS = 30 * 1440;
 
@@ -92,6 +98,8 @@ public final class Scenario {
   private OptionalDouble assistedTarget = OptionalDouble.empty();
   private BrokerProfile broker = new BrokerProfile();
   private Optional<ReplicaKind> coarse = Optional.empty();
+  private Optional<ModelProfile> model = Optional.empty();
+  private Function<StateStore, Committer> committers = Installation.Setup::unobserved;
 
   /**
    * Returns the load of a shop: it opens within five minutes at 08:00, peaks at 16:00, and closes
@@ -136,6 +144,17 @@ public final class Scenario {
    */
   public Scenario queue(String maxWait) {
     return proxies(1).policy(Parameter.SERVICE_LEVEL, 99).policy(Parameter.MAX_WAIT, maxWait);
+  }
+
+  /**
+   * Makes the replicas 1 to 40 vLLM servers on Kubernetes, which start in five minutes. The promise
+   * is that 99 % of the first tokens come within 2.5 s. An HPA's target is the running and waiting
+   * requests, as a share of the slots.
+   */
+  public Scenario model(ModelProfile servers) {
+    model = Optional.of(servers);
+    policy.remove(Parameter.SERVICE_LEVEL);
+    return onKubernetes().proxies(1).startup(300).limits(1, 40).earlierUtilization(0.25);
   }
 
   /** Lets each so many replicas wait for a new node. */
@@ -228,6 +247,12 @@ public final class Scenario {
     return this;
   }
 
+  /** Gives the decisions to the state and the listeners of a running service. */
+  public Scenario observedBy(Committer committer) {
+    committers = store -> committer;
+    return this;
+  }
+
   /** Sets the seed of arrivals and work. */
   public Scenario seed(long number) {
     seed = number;
@@ -271,8 +296,11 @@ public final class Scenario {
                     Optional.of(service)
                         .filter(QueueService.class::isInstance)
                         .map(QueueService.class::cast),
+                    Optional.of(service)
+                        .filter(ModelService.class::isInstance)
+                        .map(ModelService.class::cast),
                     profile.cpu().map(cpu -> new CpuScrapes.Setup(cpu, byCpu, startupSeconds)),
-                    profile.isCountedInside()),
+                    profile.isCountedInside() || model.isPresent()),
                 service.bucketBounds(),
                 all),
             all);
@@ -308,9 +336,15 @@ public final class Scenario {
                 installation,
                 options,
                 limits,
-                SimulatedPlugin.timing(
-                    startupSeconds, deployments ? OrderTiming.NOMAD.interval() : Duration.ZERO))),
+                SimulatedPlugin.timing(startupSeconds, orderInterval()))),
         installation);
+  }
+
+  /** Model servers have the interval of the Kubernetes controller. */
+  private Duration orderInterval() {
+    return deployments
+        ? OrderTiming.NOMAD.interval()
+        : Duration.ofSeconds(model.isPresent() ? STEP_SECONDS : 0);
   }
 
   /** Returns the steps from the beginning of the history on, if the optimizer never takes over. */
@@ -370,6 +404,12 @@ public final class Scenario {
     if (queueSetup().isPresent()) {
       return new QueueService(queueSetup().get(), profile, rates, all);
     }
+    if (model.isPresent()) {
+      return new ModelService(
+          new ModelService.Setup(model.get(), latencySeconds().orElse(FIRST_TOKEN_SECONDS), seed),
+          rates,
+          all);
+    }
     return coarse.isPresent()
         ? byRates(rates, begin(), all)
         : new RequestService(profile, rates, all, seed);
@@ -383,7 +423,7 @@ public final class Scenario {
         earlierCount.orElse(
             Autoscaler.wholeReplicas(
                 load.applyAsDouble(begin() - origin())
-                    / profile.throughput()
+                    / model.map(ModelProfile::throughput).orElseGet(profile::throughput)
                     / earlierUtilization));
     Cluster cluster = new Cluster(limits.clamp(first), startupSeconds, all);
     cluster.addNodesOnDemand(replicasOfANode, nodeSeconds);
@@ -442,7 +482,7 @@ public final class Scenario {
         window,
         new PlanningSettings(engines, Map.of(), window.stepSeconds()),
         UnaryOperator.identity(),
-        Installation.Setup::unobserved);
+        committers);
   }
 
   /** Formats a second of the run as hours, minutes and seconds. */
@@ -455,7 +495,13 @@ public final class Scenario {
   @Override
   public String toString() {
     return "%s; %s, startup %d s, %d proxies scraped every %d s, %s"
-            .formatted(profile, limits, startupSeconds, proxies, scrapeSeconds, policy)
+            .formatted(
+                model.isPresent() ? model.get() : profile,
+                limits,
+                startupSeconds,
+                proxies,
+                scrapeSeconds,
+                policy)
         + (queueSetup().isPresent() ? ", " + broker : "")
         + (byCpu ? ", by CPU" : "")
         + (hybrid ? ", hybrid" : "")

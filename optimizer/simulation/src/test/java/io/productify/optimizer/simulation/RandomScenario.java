@@ -121,7 +121,8 @@ final class RandomScenario {
           LONG_ITEMS,
           HELD_ITEMS,
           HOT_PARTITION,
-          LEFT_TOPIC ->
+          LEFT_TOPIC,
+          LONGER_PROMPTS ->
           throw new IllegalArgumentException(fault + " is only searched");
       case FAILING_DEPENDENCY -> pick(0.02, 0.5, 1.0);
       case SLOW_DEPENDENCY, SLOW_PROMETHEUS, SLOW_SOLVER -> pick(0.3, 0.7, 3.0);

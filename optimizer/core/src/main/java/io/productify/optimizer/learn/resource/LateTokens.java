@@ -4,114 +4,103 @@ import io.productify.optimizer.learn.Checkpoint;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The first tokens and the late ones among them, by the load of a replica. Immutable.
+ * The first tokens and the late ones among them. Prompts queue for the GPU, and in an M/M/1 queue
  *
- * @param limitSeconds the time by which they were judged
+ * <pre>
+ *   slack      = (1 - utilization) * limit / mean seconds of a prompt
+ *   late share = exp(-slack)
+ * </pre>
+ *
+ * Real lengths and balancers differ from that queue, so a factor on the slack is measured. Longer
+ * prompts then change the expected share at once, before any first token is late. Immutable.
  */
-public record LateTokens(double limitSeconds, List<Bin> bins) {
-  static final LateTokens NONE = new LateTokens(0, List.of());
+public record LateTokens(List<Bin> bins) {
 
-  /** The loads of two bins differ by this factor. */
+  static final LateTokens NONE = new LateTokens(List.of());
+
+  /** The slacks of two bins differ by this factor. */
   private static final double WIDTH = 1.05;
 
   /** A bin that has faded below so many requests is dropped, which limits their number. */
   private static final double LEAST_REQUESTS = 0.1;
 
-  /**
-   * Until late tokens tell otherwise, their share grows with this slope, give or take the next one.
-   */
-  private static final double USUAL_SLOPE = 10;
+  /** Prompts of one length behind a perfect balancer stay below this factor. */
+  private static final double HIGHEST_FACTOR = 16;
 
-  private static final double SLOPE_DEVIATION = 5;
+  private static final int BISECTIONS = 20;
 
-  private static final double LEAST_SLOPE = 1;
-  private static final double STEEPEST_SLOPE = 40;
-  private static final double SLOPE_PRECISION = 0.01;
-
-  /** One late token is assumed among so many times the requests of which one may be late. */
-  private static final double ASSUMED_ALLOWANCES = 3;
-
-  /** The requests at about one load. */
+  /** The requests at about one slack. */
   public record Bin(long index, double requests, double late) {
-    private double tokensPerSecond() {
+
+    private double slack() {
       return Math.pow(WIDTH, (double) index);
     }
   }
 
-  /**
-   * The share of late first tokens, which grows exponentially with the utilization.
-   *
-   * @param idle the share at an idle replica, whose prompts are too long to be on time
-   */
-  public record Curve(double idle, double slope) {
-    public double at(double utilization) {
-      return Math.min(1, idle * Math.exp(slope * utilization));
-    }
-
-    double utilizationAt(double share) {
-      return Math.log(share / idle) / slope;
-    }
-  }
-
-  /** Returns those that were judged by a limit, which are none after it has changed. */
-  LateTokens judgedBy(double seconds) {
-    return (float) seconds == (float) limitSeconds ? this : new LateTokens(seconds, List.of());
-  }
-
   /** Adds requests, and keeps a share of the earlier ones. */
-  LateTokens after(double tokensPerSecond, double requests, double late, double kept) {
+  LateTokens after(double slack, double requests, double late, double kept) {
     Map<Long, Bin> next = new TreeMap<>();
     bins.stream()
         .filter(bin -> kept * bin.requests >= LEAST_REQUESTS)
         .forEach(
             bin -> next.put(bin.index, new Bin(bin.index, kept * bin.requests, kept * bin.late)));
-    long index = Math.round(Math.log(tokensPerSecond) / Math.log(WIDTH));
+    long index = Math.round(Math.log(slack) / Math.log(WIDTH));
     next.merge(
         index,
         new Bin(index, requests, late),
         (old, added) -> new Bin(index, old.requests + requests, old.late + late));
-    return new LateTokens(limitSeconds, List.copyOf(next.values()));
+    return new LateTokens(List.copyOf(next.values()));
   }
 
   /**
-   * Fits the curve by Poisson regression, with a normal prior on the slope. The assumed late token
-   * lets the curve fall only as requests are seen on time.
+   * Returns the factor with which as many first tokens are expected to be late as were. One more is
+   * assumed as the M/M/1 queue would have it, so the factor is 1 at first.
    *
-   * @param demand the seconds of the GPU that a token takes
-   * @param present the utilization now, at which the assumed requests are while there are no others
    * @param allowed the share that may be late
    */
-  Curve fit(double demand, double present, double allowed) {
-    double assumed = ASSUMED_ALLOWANCES / allowed;
-    if (bins.isEmpty()) {
-      return new Curve(Math.exp(-USUAL_SLOPE * present) / assumed, USUAL_SLOPE);
-    }
-    ToDoubleFunction<Bin> utilization = bin -> Math.min(1, demand * bin.tokensPerSecond());
-    double late = sum(Bin::late);
-    double ofLate = sum(bin -> bin.late * utilization.applyAsDouble(bin));
-    double low = LEAST_SLOPE;
-    double high = STEEPEST_SLOPE;
-    while (high - low > SLOPE_PRECISION) {
-      double slope = (low + high) / 2;
-      ToDoubleFunction<Bin> expected = expected(utilization, slope);
-      double ofExpected =
-          sum(bin -> expected.applyAsDouble(bin) * utilization.applyAsDouble(bin)) / sum(expected);
-      if (ofLate - late * ofExpected
-          > (slope - USUAL_SLOPE) / (SLOPE_DEVIATION * SLOPE_DEVIATION)) {
-        low = slope;
-      } else {
-        high = slope;
-      }
-    }
-    return new Curve(
-        (late + 1) / (1 + assumed / sum(Bin::requests)) / sum(expected(utilization, low)), low);
+  double factor(double allowed) {
+    double late = sum(Bin::late) + 1;
+    return root(
+        factor -> sum(expected(factor)) + Math.pow(allowed, factor - 1) - late, HIGHEST_FACTOR);
   }
 
-  private static ToDoubleFunction<Bin> expected(ToDoubleFunction<Bin> utilization, double slope) {
-    return bin -> bin.requests * Math.exp(slope * utilization.applyAsDouble(bin));
+  /**
+   * Returns the late share at a slack by Poisson regression, which also sees lateness that no slack
+   * removes. Until the bins tell otherwise its slope is the factor, give or take half of it.
+   */
+  double shareAt(double slack, double factor) {
+    double late = sum(Bin::late);
+    if (late == 0) {
+      return 0;
+    }
+    double slackOfLate = sum(bin -> bin.late * bin.slack());
+    double slope =
+        root(
+            tried ->
+                late
+                        * sum(bin -> expected(tried).applyAsDouble(bin) * bin.slack())
+                        / sum(expected(tried))
+                    - slackOfLate
+                    + (factor - tried) / Math.pow(factor / 2, 2),
+            factor);
+    return late / sum(expected(slope)) * Math.exp(-slope * slack);
+  }
+
+  private static ToDoubleFunction<Bin> expected(double factor) {
+    return bin -> bin.requests * Math.exp(-factor * bin.slack());
+  }
+
+  /** Returns where a falling function is 0, or else the nearer of 0 and a highest value. */
+  private static double root(DoubleUnaryOperator falling, double highest) {
+    double middle = highest / 2;
+    for (int i = 0; i < BISECTIONS; i++) {
+      middle += Math.scalb(falling.applyAsDouble(middle) > 0 ? highest : -highest, -2 - i);
+    }
+    return middle;
   }
 
   private double sum(ToDoubleFunction<Bin> value) {
@@ -120,10 +109,9 @@ public record LateTokens(double limitSeconds, List<Bin> bins) {
 
   LateTokens exchange(Checkpoint state) {
     return new LateTokens(
-        state.number("limit_seconds", limitSeconds),
         state
             .rows(
-                "late_tokens",
+                "late_tokens_by_slack",
                 3,
                 bins.stream().map(bin -> new double[] {(double) bin.index, bin.requests, bin.late}))
             .map(row -> new Bin((long) row[0], row[1], row[2]))

@@ -12,10 +12,15 @@ import java.util.stream.Stream;
  *
  * @param full the utilization at which its slots or its cache are full, and a queue grows
  * @param slots the requests that it is known to run at once
- * @param allowed the share of first tokens that may be late
+ * @param firstToken the highest utilization that the SLO on the first token allows
  */
 public record ModelCapacity(
-    Resource gpu, Limit limit, double full, double slots, LateTokens.Curve late, double allowed) {
+    Resource gpu,
+    Limit limit,
+    double full,
+    double slots,
+    Lateness late,
+    FirstTokenTarget firstToken) {
   public static final String UNIT = "tokens/s";
 
   /**
@@ -24,13 +29,10 @@ public record ModelCapacity(
   private static final double LEAST_TARGET = 0.2;
 
   /**
-   * The recent token time counts as much as the usual one at this utilization. Below it, it is
-   * mostly noise.
+   * The SLO is also out of reach if an idle replica would miss it by this factor, which noise does
+   * not explain.
    */
-  private static final double TELLING_UTILIZATION = 0.1;
-
-  /** The share of late first tokens may always reach this multiple of that at an idle replica. */
-  private static final double OVER_IDLE = 2;
+  private static final double CLEAR_MISS = 2;
 
   /** The cause of the target. */
   public enum Limit {
@@ -49,49 +51,73 @@ public record ModelCapacity(
   public record Objectives(
       LatencyObjective firstToken, Optional<Double> tokenSeconds, Optional<Integer> slots) {}
 
-  /** Returns the capacity; empty until token times and running requests have been measured. */
+  /**
+   * The first tokens that are late with the present prompts.
+   *
+   * @param slope the measured slack of an idle replica
+   * @param idle the share that is late there, by a regression
+   * @param allowed the share that may be late
+   */
+  public record Lateness(double slope, double idle, double allowed) {
+
+    double at(double utilization) {
+      return Math.min(1, Math.exp(-slope * (1 - utilization)));
+    }
+
+    /** Returns the share that is late although the replicas are nearly idle. */
+    public double unavoidable() {
+      return Math.max(idle, at(LEAST_TARGET));
+    }
+
+    /** Tells whether the prompts are so long that no count meets the SLO. */
+    public boolean isOutOfReach() {
+      return at(LEAST_TARGET) > allowed || idle > CLEAR_MISS * allowed;
+    }
+
+    /** Returns the utilization that the SLO allows; 1 if no count meets it. */
+    double allowedUtilization() {
+      return isOutOfReach() ? 1 : 1 + Math.log(allowed) / slope;
+    }
+  }
+
+  /** Returns the capacity; empty until running requests have been seen. */
   public static Optional<ModelCapacity> of(
-      Batching known, ModelWindow window, Objectives objectives) {
-    ModelWindow.Point now = window.recent();
+      Batching known, MeanReplica replica, Objectives objectives) {
     double slots = objectives.slots().map(Integer::doubleValue).orElse(known.slots());
-    if (!(known.times().requests() > 0 && slots > 0 && now.isMeasured())) {
+    if (slots == 0) {
       return Optional.empty();
     }
-    double fixed = known.times().fixedSeconds();
-    double demand =
-        (Math.max(0, 1 - fixed / now.tokenSeconds()) + TELLING_UTILIZATION)
-            / (now.tokens() + TELLING_UTILIZATION / known.times().secondsOfAToken());
-    double used = Math.min(1, demand * now.tokens());
-    // By Little's law a replica runs its generated tokens per second times the token time.
-    double inCache =
-        now.cache() > 0
-            ? now.generated() * now.tokenSeconds() / now.cache()
-            : Double.POSITIVE_INFINITY;
-    double running = Math.min(slots, inCache);
-    double full = running * demand / (running * demand + fixed * now.generated() / now.tokens());
-    double allowed = 1 - objectives.firstToken().percent() / 100;
-    LateTokens.Curve late = known.late().fit(demand, used, allowed);
+    double running = Math.min(slots, replica.requestsInAFullCache());
+    double full = replica.utilizationWith(running);
+    Lateness late = lateness(known.late(), replica, objectives.firstToken());
+    FirstTokenTarget firstToken =
+        known.target().toward(Math.min(full, late.allowedUtilization()), known.untilEpochSecond());
     Map.Entry<Limit, Double> lowest =
         Stream.of(
                 Map.entry(
-                    inCache < slots ? Limit.CACHE : Limit.SLOTS,
+                    running < slots ? Limit.CACHE : Limit.SLOTS,
                     Resource.HIGHEST_UTILIZATION * full),
-                Map.entry(
-                    Limit.FIRST_TOKEN,
-                    Math.max(
-                        LEAST_TARGET,
-                        late.utilizationAt(Math.max(allowed, OVER_IDLE * late.idle())))),
+                Map.entry(Limit.FIRST_TOKEN, Math.max(LEAST_TARGET, firstToken.utilization())),
                 Map.entry(
                     Limit.TOKEN_TIME,
                     objectives
                         .tokenSeconds()
-                        .map(most -> Math.max(LEAST_TARGET, 1 - fixed / most))
+                        .map(most -> Math.max(LEAST_TARGET, 1 - replica.fixedSeconds() / most))
                         .orElse(1.0)))
             .min(Comparator.comparingDouble(Map.Entry::getValue))
             .orElseThrow();
     Resource gpu =
-        Resource.of("GPU", 1, used, new Resource.Demand(demand, 0)).atMost(lowest.getValue());
-    return Optional.of(new ModelCapacity(gpu, lowest.getKey(), full, running, late, allowed));
+        Resource.of("GPU", 1, replica.utilization(), new Resource.Demand(replica.demand(), 0))
+            .atMost(lowest.getValue());
+    return Optional.of(new ModelCapacity(gpu, lowest.getKey(), full, running, late, firstToken));
+  }
+
+  private static Lateness lateness(
+      LateTokens seen, MeanReplica replica, LatencyObjective objective) {
+    double allowed = 1 - objective.percent() / 100;
+    double factor = seen.factor(allowed);
+    double idleSlack = replica.slack(0, objective.seconds());
+    return new Lateness(factor * idleSlack, seen.shareAt(idleSlack, factor), allowed);
   }
 
   public double tokensPerSecond() {
@@ -99,10 +125,11 @@ public record ModelCapacity(
   }
 
   /**
-   * Tells whether so many prompts are late at a nearly idle replica that no count meets the SLO.
+   * Returns the part of the late first tokens that counts against the replicas. It is below 1 where
+   * the target itself misses the SLO, because headroom must not chase prompts that are too long.
    */
-  public boolean isOutOfReach() {
-    return OVER_IDLE * late.idle() > allowed || late.at(LEAST_TARGET) > allowed;
+  public double avoidablePart() {
+    return Math.min(1, late.allowed() / late.at(gpu.target()));
   }
 
   /**
@@ -111,8 +138,7 @@ public record ModelCapacity(
    */
   public double avoidableShare(double fullness) {
     double utilization = fullness * gpu.target();
-    double unavoidable = isOutOfReach() ? late.at(gpu.target()) : 0;
     // A queue makes every first token late, and not only those beyond the capacity.
-    return utilization > full ? 1 : Math.max(0, late.at(utilization) - unavoidable);
+    return utilization > full ? 1 : avoidablePart() * late.at(utilization);
   }
 }

@@ -68,11 +68,17 @@ public final class ModelWindow {
    * @param requests those of all replicas in that time
    * @param tokens computed per second
    * @param generated the part of these that is generated
+   * @param prompt the tokens of a request's prompt that are computed
    * @param tokenSeconds between two tokens of a response
    * @param cache the used share of its cache
    */
-  record Point(
-      double requests, double tokens, double generated, double tokenSeconds, double cache) {
+  public record Point(
+      double requests,
+      double tokens,
+      double generated,
+      double prompt,
+      double tokenSeconds,
+      double cache) {
     boolean isMeasured() {
       return requests > 0 && tokens > 0 && generated > 0 && tokenSeconds > 0;
     }
@@ -96,8 +102,21 @@ public final class ModelWindow {
         firstTokens[i] * grid.stepSeconds(),
         tokens[i] / replicas[i],
         generated[i] / replicas[i],
+        (tokens[i] - generated[i]) / firstTokens[i],
         tokenTime[i],
         cache[i] / replicas[i]);
+  }
+
+  /**
+   * Tells whether a point is measured, and the same number of replicas has reported throughout its
+   * rates. A new replica reports before it gets requests, so the mean load seems to fall while the
+   * token time stays, and the GPUs would seem to have more room than they have.
+   */
+  boolean isSettled(int i) {
+    int first = i - Math.max(1, GROWTH_SECONDS / grid.stepSeconds());
+    return first >= 0
+        && at(i).isMeasured()
+        && IntStream.range(first, i).allMatch(j -> replicas[j] == replicas[i]);
   }
 
   /** Returns the mean of the last minutes with enough requests. */
@@ -119,6 +138,7 @@ public final class ModelWindow {
         requests,
         mean(points, Point::tokens),
         mean(points, Point::generated),
+        points.stream().mapToDouble(point -> point.requests() * point.prompt()).sum() / requests,
         1 / mean(points, point -> 1 / point.tokenSeconds()),
         mean(points, Point::cache));
   }

@@ -18,7 +18,14 @@ import java.util.Optional;
  * @param tokens those per second that the arriving requests need, at each point of the window
  * @param each the tokens per second of one replica
  */
-record ModelNeed(LoadWindow tokens, double each, Optional<ModelCapacity> model) implements Need {
+record ModelNeed(
+    LoadWindow tokens, double each, Optional<ModelCapacity> model, MetricsWindow window)
+    implements Need {
+  @Override
+  public Optional<MetricsWindow> modelSeries() {
+    return Optional.of(window);
+  }
+
   @Override
   public Optional<Double> perReplica() {
     return Optional.of(each);

@@ -6,6 +6,7 @@ import io.productify.optimizer.learn.headroom.Booking;
 import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.learn.outcomes.Interval;
 import io.productify.optimizer.learn.resource.Batching;
+import io.productify.optimizer.learn.resource.MeanReplica;
 import io.productify.optimizer.learn.resource.ModelCapacity;
 import io.productify.optimizer.learn.resource.ModelWindow;
 import io.productify.optimizer.load.LatencyObjective;
@@ -126,34 +127,50 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
         read.newest
             .requests()
             .flatMap(seen -> read.late().map(late -> Counted.of(seen, late.most(), servers)));
-    Batching measured = learned.demands().batching().after(servers, objective().seconds());
+    Batching measured = learned.demands().batching().after(servers);
+    Optional<MeanReplica> replica = MeanReplica.of(measured.times(), servers);
     Batching batching =
         counted
             .filter(any -> !backlog && load.quality().measuresLoad())
-            .map(
+            .flatMap(
                 seen ->
-                    measured.counting(
-                        servers.perReplica(tokens.requestsPerSecond(), seen.seconds),
-                        seen.all,
-                        seen.late))
+                    replica.map(
+                        mean ->
+                            measured.counting(
+                                mean.slack(
+                                    servers.perReplica(tokens.requestsPerSecond(), seen.seconds),
+                                    objective().seconds()),
+                                seen.all,
+                                seen.late)))
             .orElse(measured);
     PlanningParameters parameters = read.context.parameters();
     Optional<ModelCapacity> capacity =
-        ModelCapacity.of(
-            batching,
-            servers,
-            new ModelCapacity.Objectives(
-                objective(), parameters.interTokenSeconds(), parameters.concurrencyPerReplica()));
+        replica.flatMap(
+            mean ->
+                ModelCapacity.of(
+                    batching,
+                    mean,
+                    new ModelCapacity.Objectives(
+                        objective(),
+                        parameters.interTokenSeconds(),
+                        parameters.concurrencyPerReplica())));
     // Without a capacity the count stays, so each replica is planned with all of the load.
     ModelNeed need =
         new ModelNeed(
             tokens,
             capacity.map(ModelCapacity::tokensPerSecond).orElse(Math.max(1, 2 * tokens.latest())),
-            capacity);
+            capacity,
+            read.window);
     int standing = read.context.standing(read.fleet);
     boolean stale = read.window.median(Series.COMPUTED_TOKENS, 1).isEmpty();
     return new Lesson(
-        learned.with(read.newest, learned.pool()).with(learned.demands().with(batching)),
+        learned
+            .with(read.newest, learned.pool())
+            .with(
+                learned
+                    .demands()
+                    .with(
+                        capacity.map(known -> batching.with(known.firstToken())).orElse(batching))),
         need,
         List.of(
             Floor.ofSlowResponses(backlog ? standing : 0),
@@ -185,7 +202,8 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
   /** Prompts that are too long spend the error budget, but ask for no margin. */
   private static Booking booking(Read read, Counted seen, ModelNeed need, boolean backlog) {
     double lost =
-        backlog || need.model().filter(ModelCapacity::isOutOfReach).isEmpty() ? seen.late : 0;
+        seen.late
+            * need.model().filter(any -> !backlog).map(ModelCapacity::avoidablePart).orElse(1.0);
     TimeGrid grid = read.window.grid();
     return new Booking(
         grid.endEpochSecond() - grid.stepSeconds(),

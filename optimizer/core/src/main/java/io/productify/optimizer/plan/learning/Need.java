@@ -7,6 +7,7 @@ import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.learn.resource.ModelCapacity;
+import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.Sized;
 import java.util.Optional;
@@ -57,6 +58,11 @@ public sealed interface Need permits RequestNeed, PoolNeed, QueueNeed, CpuNeed, 
   }
 
   default Optional<ModelCapacity> model() {
+    return Optional.empty();
+  }
+
+  /** Returns the series of model servers. */
+  default Optional<MetricsWindow> modelSeries() {
     return Optional.empty();
   }
 

@@ -59,9 +59,9 @@ public final class ModelReason {
   /** Says so if no count meets the SLO. */
   public static Optional<String> ofLongPrompts(ModelCapacity capacity) {
     return Optional.of(
-            "about %s %% of the prompts are too long to be on time at an idle replica: raise latency_ms"
-                .formatted(Figures.plain(100 * capacity.late().idle())))
-        .filter(any -> capacity.isOutOfReach());
+            "about %s %% of the prompts are too long to be on time even at a nearly idle replica, and get no further replicas: raise latency_ms"
+                .formatted(Figures.plain(100 * capacity.late().unavoidable())))
+        .filter(any -> capacity.late().isOutOfReach());
   }
 
   /** Names the nearest bounds of the histogram, if the limit is none of them. */

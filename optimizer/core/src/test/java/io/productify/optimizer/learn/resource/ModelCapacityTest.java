@@ -74,9 +74,12 @@ class ModelCapacityTest {
    * utilization.
    */
   private Batching learned(DoubleUnaryOperator lateShare) {
-    Batching known = Batching.UNKNOWN.after(window(), LIMIT);
+    Batching known = Batching.UNKNOWN.after(window());
+    MeanReplica replica = MeanReplica.of(known.times(), window()).orElseThrow();
     for (int i = 0; i < POINTS; i++) {
-      known = known.counting(wave(i) / DEMAND, 400, 400 * lateShare.applyAsDouble(wave(i)));
+      known =
+          known.counting(
+              replica.slack(wave(i) / DEMAND, LIMIT), 400, 400 * lateShare.applyAsDouble(wave(i)));
     }
     return known;
   }
@@ -89,9 +92,18 @@ class ModelCapacityTest {
       Batching known, Optional<Double> tokenSeconds, Optional<Integer> slots) {
     return ModelCapacity.of(
             known,
-            window(),
+            MeanReplica.of(known.times(), window()).orElseThrow(),
             new ModelCapacity.Objectives(new LatencyObjective(LIMIT, 99), tokenSeconds, slots))
         .orElseThrow();
+  }
+
+  @Test
+  void replicasThatReportBeforeTheyServeDoNotRaiseTheCapacity() {
+    run(ModelCapacityTest::wave, DEMAND);
+    set(Series.READY_REPLICAS, i -> i % 20 < 2 ? 3 * REPLICAS : REPLICAS);
+
+    assertThat(Batching.UNKNOWN.after(window()).times().secondsOfAToken())
+        .isCloseTo(DEMAND, withinPercentage(5));
   }
 
   /** Little's law: 64 = 0.2 x * 0.04 / (1 - 0.00025 x) at x = 2,667 tokens/s. */
@@ -127,7 +139,7 @@ class ModelCapacityTest {
 
     assertThat(capacity.limit()).isEqualTo(ModelCapacity.Limit.FIRST_TOKEN);
     assertThat(capacity.tokensPerSecond()).isCloseTo(0.42 / DEMAND, withinPercentage(3));
-    assertThat(capacity.isOutOfReach()).isFalse();
+    assertThat(capacity.late().isOutOfReach()).isFalse();
   }
 
   @Test
@@ -135,20 +147,22 @@ class ModelCapacityTest {
     run(ModelCapacityTest::wave, DEMAND);
     ModelCapacity capacity = capacity(learned(any -> 0.04));
 
-    assertThat(capacity.isOutOfReach()).isTrue();
+    assertThat(capacity.late().isOutOfReach()).isTrue();
     assertThat(capacity.limit()).isEqualTo(ModelCapacity.Limit.SLOTS);
-    assertThat(capacity.avoidableShare(0.9)).isZero();
+    assertThat(capacity.avoidableShare(1)).isCloseTo(0.01, within(1e-9));
   }
 
   @Test
-  void aReleaseThatDoublesTheCostOfATokenLowersTheCapacityWithinMinutes() {
+  void aReleaseThatDoublesTheCostOfATokenShowsInTheCapacityWithinMinutes() {
     run(ModelCapacityTest::wave, DEMAND);
     Batching known = learned(any -> 0);
-    double before = capacity(known).tokensPerSecond();
+
     grid = grid.part(20, POINTS + 20);
     run(i -> 0.6, 2 * DEMAND);
 
-    assertThat(capacity(known.after(window(), LIMIT)).tokensPerSecond()).isLessThan(0.75 * before);
+    // 64 = 0.2 x * 0.04 / (1 - 0.0005 x) at x = 1,600 tokens/s.
+    assertThat(capacity(known.after(window())).tokensPerSecond())
+        .isCloseTo(0.9 * 1600, withinPercentage(15));
   }
 
   @Test
@@ -157,7 +171,7 @@ class ModelCapacityTest {
     set(Series.WAITING_REQUESTS, i -> i == POINTS - 1 ? 50 : 0);
     set(Series.RESPONSE_TIME, i -> i == POINTS - 1 ? 6 : 0.4);
 
-    assertThat(Batching.UNKNOWN.after(window(), LIMIT).slots()).isEqualTo(20);
+    assertThat(Batching.UNKNOWN.after(window()).slots()).isEqualTo(20);
   }
 
   /** They answer 6.4 requests a second, and 10 arrive. */
@@ -184,15 +198,14 @@ class ModelCapacityTest {
   }
 
   @Test
-  void itsStateSurvivesARestartButNotAnotherLimit() {
+  void itsStateSurvivesARestart() {
     run(ModelCapacityTest::wave, DEMAND);
     Batching known = learned(used -> 0.01 * Math.exp(7 * (used - 0.42)));
     Checkpoint saved = new Checkpoint();
     LearnedDemands.NONE.with(known).exchange(saved);
     Batching restored = LearnedDemands.NONE.exchange(Checkpoint.read(saved.text())).batching();
 
-    assertThat(capacity(restored.after(window(), LIMIT)).tokensPerSecond())
+    assertThat(capacity(restored.after(window())).tokensPerSecond())
         .isCloseTo(capacity(known).tokensPerSecond(), withinPercentage(0.5));
-    assertThat(restored.after(window(), 5).late().bins()).isEmpty();
   }
 }

@@ -77,7 +77,9 @@ public enum Fault {
    * More replicas than this contend for a database. Workers of a queue then finish fewer items in
    * all, and each further replica of a service fails a twentieth of the requests.
    */
-  CONTENTION;
+  CONTENTION,
+  /** The prompts to a model are the amount times as long. */
+  LONGER_PROMPTS;
 
   /** Returns the kinds that need no queue. */
   public static Set<Fault> ofAnyLoad() {

@@ -59,6 +59,7 @@ record QueryResults(Scrapes scrapes) {
                 new QueueResults(
                         scrapes.ofEachProxy(REQUESTS).findFirst().orElseThrow(), scrapes.exported())
                     .of(query))
+        .or(() -> scrapes.setup().model().flatMap(any -> new ModelResults(scrapes).of(query)))
         .orElseGet(() -> ofService(query));
   }
 

@@ -1,6 +1,6 @@
 package io.productify.optimizer.simulation.prometheus;
 
-import io.productify.optimizer.simulation.service.QueueService;
+import io.productify.optimizer.simulation.service.Exported;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.function.ToDoubleFunction;
  * @param arrived the sum of the items that have come
  * @param exported the samples of each series of the broker
  */
-record QueueResults(TimeSeries arrived, Map<QueueService.Exported, TimeSeries> exported) {
+record QueueResults(TimeSeries arrived, Map<Exported, TimeSeries> exported) {
 
   /** Returns the result of a query; empty if it is about something else. */
   Optional<List<QueryResults.Result>> of(NamedQuery query) {

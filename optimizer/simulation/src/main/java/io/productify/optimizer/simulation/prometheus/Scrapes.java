@@ -2,6 +2,8 @@ package io.productify.optimizer.simulation.prometheus;
 
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.fault.Fault;
+import io.productify.optimizer.simulation.service.Exported;
+import io.productify.optimizer.simulation.service.ModelService;
 import io.productify.optimizer.simulation.service.QueueService;
 import io.productify.optimizer.simulation.service.Traffic;
 import io.productify.optimizer.simulation.service.Vitals;
@@ -10,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -52,6 +55,7 @@ public final class Scrapes {
    * @param nomad whether the allocations of Nomad have series
    * @param cpuPercentAtCapacity processor use of a saturated replica
    * @param queue that of a broker, which takes the place of the one proxy
+   * @param model the servers of a language model, whose first tokens are the requests
    * @param cpu empty if the CPU of the replicas has no series
    * @param inside whether the counters are those of Micrometer; each proxy then stands for a part
    *     of the replicas
@@ -64,6 +68,7 @@ public final class Scrapes {
       boolean nomad,
       double cpuPercentAtCapacity,
       Optional<QueueService> queue,
+      Optional<ModelService> model,
       Optional<CpuScrapes.Setup> cpu,
       boolean inside) {
 
@@ -84,12 +89,13 @@ public final class Scrapes {
           cpuPercentAtCapacity,
           Optional.empty(),
           Optional.empty(),
+          Optional.empty(),
           false);
     }
   }
 
   private record Scrape(
-      Snapshot snapshot, double[] counters, double[] ofBroker, Optional<CpuScrapes.Sample> ofCpu) {}
+      Snapshot snapshot, double[] counters, double[] exported, Optional<CpuScrapes.Sample> ofCpu) {}
 
   private final Setup setup;
   private final Events events;
@@ -99,7 +105,7 @@ public final class Scrapes {
   private final TimeSeries[][] counters;
 
   private final Map<Gauge, TimeSeries> gauges = new EnumMap<>(Gauge.class);
-  private final Map<QueueService.Exported, TimeSeries> exported = new LinkedHashMap<>();
+  private final Map<Exported, TimeSeries> exported = new LinkedHashMap<>();
   private final Optional<CpuScrapes> cpu;
   private final ArrayDeque<Scrape> underWay = new ArrayDeque<>();
 
@@ -127,7 +133,10 @@ public final class Scrapes {
     this.cpu = setup.cpu().map(own -> new CpuScrapes(own, setup.nomad(), this::newSeries));
     setup
         .queue()
-        .ifPresent(queue -> queue.exported().forEach(one -> exported.put(one, newSeries())));
+        .map(QueueService::exported)
+        .or(() -> setup.model().map(ModelService::exported))
+        .orElse(List.of())
+        .forEach(one -> exported.put(one, newSeries()));
   }
 
   private TimeSeries newSeries() {
@@ -205,7 +214,7 @@ public final class Scrapes {
     }
     int number = 0;
     for (TimeSeries series : exported.values()) {
-      series.set(at, lost > 0 ? Double.NaN : scrape.ofBroker()[number++]);
+      series.set(at, lost > 0 ? Double.NaN : scrape.exported()[number++]);
     }
     scrape.ofCpu().ifPresent(sample -> cpu.orElseThrow().store(at, sample));
     storeGauges(scrape.snapshot());
@@ -234,7 +243,7 @@ public final class Scrapes {
     return setup;
   }
 
-  Map<QueueService.Exported, TimeSeries> exported() {
+  Map<Exported, TimeSeries> exported() {
     return exported;
   }
 

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.DoubleSupplier;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
@@ -55,13 +54,6 @@ public final class QueueService implements SimulatedService {
 
   /** A queue, and the promise by which its items are late. */
   public record Setup(int maxWaitSeconds, BrokerProfile broker, long seed) {}
-
-  /**
-   * A series of the broker.
-   *
-   * @param query the name of the query that reads it
-   */
-  public record Exported(String query, Map<String, String> labels, DoubleSupplier value) {}
 
   /**
    * @param worker has the slots of a worker, and the time of an item

@@ -185,7 +185,7 @@ record World(
       case SURGE -> draw.of(0.001, 0.3, 1.8, 3.0);
       case RELEASE -> draw.of(0.5, 0.7, 1.4);
       case SMALLER_POOL -> draw.of(0.5, 0.7);
-      case RESIZE -> draw.of(0.5, 2.0);
+      case RESIZE, LONGER_PROMPTS -> draw.of(0.5, 2.0);
       case BUSY_LOOP -> draw.of(0.1, 100.0);
       case ROLLOUT -> sizes.startupSeconds;
       case COSTLY_REQUESTS -> draw.of(0.02, 0.05);

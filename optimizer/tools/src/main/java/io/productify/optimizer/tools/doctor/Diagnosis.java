@@ -3,7 +3,6 @@ package io.productify.optimizer.tools.doctor;
 import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.SignalSettings;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
-import io.productify.optimizer.learn.resource.ModelWindow;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsSource.Search;
@@ -97,7 +96,7 @@ record Diagnosis(
     if (rate.isPresent() && isQueue()) {
       findings.addAll(new QueueDiagnosis(PrometheusReader.queue(settings, target, now)).findings());
     } else if (rate.isPresent() && isOfAModel()) {
-      findings.add(tokens(reading.window()));
+      findings.addAll(new ModelDiagnosis(reading.window(), platform).findings());
     } else if (rate.isPresent()) {
       findings.add(responseTime(reading.window()));
       guessedCapacity(reading.window()).ifPresent(findings::add);
@@ -133,16 +132,6 @@ record Diagnosis(
     settings.series().sources().requireReadable(target.identity().loadOrDefault());
     List<Finding> all = findings(loads);
     return all.stream().filter(one -> one.state() == State.FAULT).findFirst().orElse(all.get(0));
-  }
-
-  private static Finding tokens(MetricsWindow window) {
-    return window.present().containsAll(ModelWindow.REQUIRED)
-        ? new Finding(
-            State.OK,
-            "tokens",
-            TextTable.decimal(window.level(Series.COMPUTED_TOKENS).orElse(0.0), 0)
-                + " are computed in a second")
-        : new Finding(State.FAULT, "tokens", ModelWindow.INCOMPLETE);
   }
 
   boolean isOfAModel() {

@@ -20,6 +20,7 @@ import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Timeline;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.CpuProfile;
+import io.productify.optimizer.simulation.service.ModelProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import io.productify.optimizer.wiring.EngineWiring;
 import java.io.IOException;
@@ -54,6 +55,12 @@ public record RecordedRun(Database store, Timeline timeline) {
     return switch (kind) {
       case "queue" -> scenario.service(new ServiceProfile()).queue("2m");
       case "cpu" -> scenario.byCpu().onKubernetes();
+      case "model" ->
+          scenario
+              .service(new ServiceProfile())
+              .model(new ModelProfile())
+              .load(second -> 3)
+              .startup(60);
       case "hybrid" -> scenario.hybrid();
       case "assist" -> scenario.assisting(0.7);
       case "inside" -> scenario.policy(Parameter.SEES_OVERLOAD, false);

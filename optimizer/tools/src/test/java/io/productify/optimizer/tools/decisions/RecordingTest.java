@@ -54,7 +54,8 @@ class RecordingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"requests", "queue", "cpu", "hybrid", "assist", "inside", "prices"})
+  @ValueSource(
+      strings = {"requests", "queue", "cpu", "hybrid", "assist", "inside", "prices", "model"})
   @Tag("slow")
   void anIncidentReplaysWithTheSameCountsAndReasonsAlsoWithoutNames(
       String kind, @TempDir Path folder) throws IOException {

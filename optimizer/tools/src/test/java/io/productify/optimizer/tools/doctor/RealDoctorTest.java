@@ -66,6 +66,13 @@ class RealDoctorTest {
         .gauge("tomcat_threads_busy_threads{application=shop,instance=a}", 148)
         .gauge("tomcat_threads_config_max_threads{application=shop,instance=a}", 200)
         .gauge("phpfpm_active_processes{job=fpm,namespace=prod,pod=billing-0}", 3)
+        .counter("vllm:time_to_first_token_seconds_count{model_name=chat}", 2)
+        .counter("vllm:prompt_tokens_by_source_total{model_name=chat,source=local_compute}", 2000)
+        .counter("vllm:generation_tokens_total{model_name=chat}", 500)
+        .histogram("vllm:inter_token_latency_seconds{model_name=chat}", 500, 0.08)
+        .gauge("vllm:num_requests_waiting{model_name=chat}", 0)
+        .gauge("vllm:num_requests_running{model_name=chat}", 40)
+        .counter("vllm:time_to_first_token_seconds_count{model_name=bare}", 2)
         .scrapedEvery(60)
         .counter("http_server_request_duration_seconds_count{job=pushed}", 7)
         .to(prometheus);
@@ -142,6 +149,9 @@ class RealDoctorTest {
         "--platform kubernetes http:cart;0;set load.matchers to namespace=prod",
         "--platform swarm http:cart;0;set swarmctl.load_matchers to namespace=prod",
         "--load otel:pushed;0;7.0 requests/s",
+        "vllm:chat;0;2500 are computed in a second",
+        "--platform kubernetes vllm:chat;0;terminationGracePeriodSeconds are at least 100 s",
+        "vllm:bare;1;check that Prometheus keeps all of their series",
         "--load otel:pushed;0;a guess from the replica's size, so no served share is reported: set requests_per_second_per_replica",
         "http:catr;1;load = \"http:cart\"",
         "--load http:cart --load-matchers env=prod;1;with env=prod",
