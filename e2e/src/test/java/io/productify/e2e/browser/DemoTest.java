@@ -75,6 +75,26 @@ class DemoTest {
     showsWhatAReplicaServesAndTotalsThatAgreeWithTheRow(lines.get(0).split(" ", -1)[1]);
   }
 
+  @Test
+  @Tag("real-chromium")
+  void playsADayOfModelServersWhoseConsolePlotsTheFirstTokens() throws IOException {
+    ChildProcess demo = demo("--llm", "--stay");
+    demo.awaitLine(0, "^KEDA .* GPU-hours");
+    List<String> lines = demo.log().lines();
+    assertThat(Files.readString(parts.home().resolve("docs/how-to/model-servers.md")))
+        .contains(lines.subList(lines.size() - 2, lines.size()));
+
+    Browser browser = scene.own(Browser.start(scene.path("pictures")));
+    browser.open(lines.get(0).split(" ", -1)[1], 1280, 2200);
+    browser.awaitText("#capacity", "Waiting requests");
+    browser.picture("model");
+    assertThat(browser.text("#capacity")).contains("first token", "limit: 2.5", "tokens/s");
+    assertThat(browser.all("#capacity rect")).hasSize(240);
+    assertThat(browser.text("main")).doesNotContain("NaN", "undefined", "null", "Invalid");
+    assertThat(browser.complaints()).isEmpty();
+    downloadsARecordingThatReplays(browser);
+  }
+
   private static boolean hasLoggedTheDay(String optimizer, String token) {
     try {
       return Http.get(optimizer + "/decisions?limit=1", token).contains("2026-01-15T07:28");

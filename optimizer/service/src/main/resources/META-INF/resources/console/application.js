@@ -7,6 +7,7 @@ import * as chart from './chart.js';
 import * as cpu from './cpu.js';
 import * as decisions from './decisions.js';
 import { bar, chooseUnit, counted, duration, element, figure, html, level, number, onButton, percent, rate, rateUnit, render, seconds, unit } from './format.js';
+import * as model from './model.js';
 import * as observation from './observation.js';
 import * as queue from './queue.js';
 import * as recording from './recording.js';
@@ -46,7 +47,7 @@ export function show(newest) {
     <p id="reason" class="quiet">Reason of the newest decision: ${page.reason}</p>`);
   render('capacity', replicaCard(page));
   render('budget', html`<h2>Error budget</h2>${budget(page)}`);
-  render('compared', html`<h2>Is it worth it?</h2>${page.queue ? queue.compared : compared(page)}`);
+  render('compared', html`<h2>Is it worth it?</h2>${page.queue ? queue.compared : page.model ? model.compared : compared(page)}`);
   render('accuracy', html`<h2>How good are the forecasts?</h2>${accuracy()}`);
   element('picture').hidden = !summary.past;
   element('not-recorded').hidden = page.recorded;
@@ -65,6 +66,9 @@ function showEvidence() {
 }
 
 function replicaCard(shown) {
+  if (shown.model) {
+    return model.card(shown);
+  }
   if (shown.cpu) {
     return cpu.card(shown.cpu);
   }
@@ -109,7 +113,7 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
       <text x="${place(0.5)}" y="112" text-anchor="middle">${days.length <= 7 || i % 7 === 3 ? name : ''}</text>`;
   });
   return html`<p class="value">${left > 0 ? `${percent(left)} left` : 'Used up'}</p>${bar(left, left < 0.25 ? 'warn' : 'good')}
-    <p>You promise that ${level(promise.promised)} of the ${WORDS[unit].promise} over ${counted(promise.window_days, 'day')}. In ${words.covered(promise)}: ${words.served(promise)}.</p>
+    <p>You promise that ${level(promise.promised)} of the ${page.model ? 'first tokens come on time' : WORDS[unit].promise} over ${counted(promise.window_days, 'day')}. In ${words.covered(promise)}: ${words.served(promise)}.</p>
     <svg class="plot" width="100%" height="116">${columns}<line class="event" x2="100%" y1="${94 - 90 * allowed / top}" y2="${94 - 90 * allowed / top}"/></svg>
     <p class="quiet">Not served, by day (UTC). The line is the promise.</p>
     ${limited > 0 ? html`<p>A rate limiter refuses ${number(limited)} requests/s. They are no load, and spend no budget.</p>` : ''}

@@ -42,6 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param capacity missing unless it is learned
  * @param queue missing unless the load is a queue
  * @param cpu missing unless the load is CPU
+ * @param model missing unless the load is that of model servers, whose capacity is measured
  * @param rateLimited requests per second that a rate limiter refuses; they are no load, and spend
  *     no error budget
  * @param blindSpots which requests the source of the load counts otherwise than their clients saw
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * @param unservedByDay share of the load that was not served on each day (UTC) of the promise, up
  *     to the day of the newest answer
  * @param compared the last 24 hours with other ways to scale; null in the first hour, and for a
- *     queue
+ *     queue or model servers
  * @param request the newest answered request, to repeat it with {@code dry_run=true}
  */
 @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
@@ -70,6 +71,7 @@ public record ApplicationBody(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CapacityBody capacity,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BacklogBody queue,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CpuBody cpu,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ModelServersBody model,
     @Schema(
             description = "That of all loads and capacities here. Missing if no load was read.",
             enumeration = {"requests/s", "items/s", "tokens/s", "cores", "GHz"})
@@ -116,6 +118,7 @@ public record ApplicationBody(
       double hours = view.totals(now).hours();
       if (hours < 1
           || view.counting().queue().isPresent()
+          || view.counting().model().isPresent()
           || !promise.map(SloStatus::isKnown).orElse(true)) {
         return null;
       }
@@ -186,6 +189,7 @@ public record ApplicationBody(
         view.flatMap(ApplicationView::capacity).map(CapacityBody::of).orElse(null),
         view.flatMap(told -> told.counting().queue()).map(BacklogBody::of).orElse(null),
         view.flatMap(told -> told.counting().cpu()).map(CpuBody::of).orElse(null),
+        view.flatMap(told -> told.counting().model()).map(ModelServersBody::of).orElse(null),
         view.flatMap(told -> told.counting().unit()).orElse(null),
         view.map(told -> told.counting().rateLimited()).orElse(0.0),
         view.map(told -> told.counting().blindSpots()).orElse(List.of()),

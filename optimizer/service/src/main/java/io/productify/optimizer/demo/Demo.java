@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
@@ -29,6 +30,7 @@ public final class Demo extends Tool {
 
   static final String NAME = "demo";
   static final String STAY = "--stay";
+  static final String LLM = "--llm";
   static final String NO_OUTAGE = "--no-outage";
 
   /** Keys of an installation on this machine that would change the console's address or the day. */
@@ -49,6 +51,9 @@ public final class Demo extends Tool {
   @Option(names = NO_OUTAGE, description = "Play the day without the failure of its database.")
   private boolean noOutage;
 
+  @Option(names = LLM, description = "Play a day of LLM servers instead, beside a tuned KEDA.")
+  private boolean llm;
+
   @Option(
       names = "--report",
       description = "Show the report on an invented fleet instead, and write it into this folder.")
@@ -56,6 +61,10 @@ public final class Demo extends Tool {
 
   @Override
   public Integer call() {
+    if (llm && (report || noOutage)) {
+      throw new ParameterException(
+          command(), "--llm plays another day, so leave out " + (report ? "--report" : NO_OUTAGE));
+    }
     if (report) {
       if (stay) {
         throw new ParameterException(command(), "--report has no console, so leave out --stay");
@@ -78,17 +87,19 @@ public final class Demo extends Tool {
         (code, failure) -> System.exit(failure == null ? code : failed(oneLine(failure))),
         NAME,
         stay ? STAY : "",
-        noOutage ? NO_OUTAGE : "");
+        noOutage ? NO_OUTAGE : "",
+        llm ? LLM : "");
     return 0;
   }
 
-  private static void configure(Path folder) throws IOException {
+  private void configure(Path folder) throws IOException {
     Stream.of("", "clock", "clock.next", "log.db", "log.db-wal", "log.db-shm")
         .forEach(name -> folder.resolve(name).toFile().deleteOnExit());
     // In the user's time zone, so that the console shows the same times.
     int local = ZoneId.systemDefault().getRules().getOffset(Day.START).getTotalSeconds();
     ZoneOffset zone = ZoneOffset.ofTotalSeconds(local - local % (int) Day.STEP.toSeconds());
-    Path clock = Files.writeString(folder.resolve("clock"), Day.START.toInstant(zone).toString());
+    Instant start = llm ? ModelDay.START : Day.START.toInstant(zone);
+    Path clock = Files.writeString(folder.resolve("clock"), start.toString());
     UNSET.forEach(key -> System.setProperty("optimizer." + key, ""));
     Map.of(
             "quarkus.http.host",
@@ -108,7 +119,7 @@ public final class Demo extends Tool {
             "optimizer.test-clock-file",
             clock.toString(),
             "optimizer.timezone",
-            zone.getId(),
+            (llm ? ZoneOffset.UTC : zone).getId(),
             "optimizer.decisions.url",
             "jdbc:sqlite:" + folder.resolve("log.db"))
         .forEach(System::setProperty);

@@ -7,17 +7,20 @@ import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.Recorder;
 import io.productify.optimizer.plan.request.PlanRequest;
-import io.productify.optimizer.tools.replay.Replay;
+import io.productify.optimizer.simulation.Installation;
 import io.productify.optimizer.view.baseline.Comparison;
+import io.productify.optimizer.view.serving.ServingStates;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.quarkus.runtime.annotations.CommandLineArguments;
 import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
+import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * The demo's day with its simulated installation. In the demo, that installation answers the
@@ -27,20 +30,37 @@ import java.util.concurrent.CompletionStage;
 @Typed(DemoShop.class)
 public final class DemoShop implements Planner.Optimizer, Evidence {
 
-  private final ZoneOffset zone;
-  private final Day day;
-  private final Replay replay;
-  private volatile double[] played = {};
+  private final Story story;
+
+  /** A day that the demo can play. */
+  sealed interface Story permits ShopDay, ModelDay {
+    Installation installation();
+
+    /**
+     * Returns the steps so far beside other ways to scale, if the console has such a comparison.
+     */
+    Optional<Comparison.Ways> compared();
+
+    /**
+     * @param clock is told the time of each step
+     */
+    void play(Terminal terminal, Consumer<Instant> clock, ServingStates console);
+  }
 
   DemoShop(
       OptimizerConfig config,
       Committer committer,
       Recorder recorder,
       @CommandLineArguments String[] arguments) {
-    this.zone = ZoneOffset.of(config.timezone().orElseThrow());
-    this.day = new Day(zone, !List.of(arguments).contains(Demo.NO_OUTAGE));
-    this.replay = day.replay(committer);
-    replay.installation(0).record(recorder);
+    List<String> flags = List.of(arguments);
+    this.story =
+        flags.contains(Demo.LLM)
+            ? new ModelDay(committer)
+            : new ShopDay(
+                ZoneOffset.of(config.timezone().orElseThrow()),
+                !flags.contains(Demo.NO_OUTAGE),
+                committer);
+    story.installation().record(recorder);
   }
 
   /** Tells whether the service was started by the command {@code demo}. */
@@ -48,21 +68,8 @@ public final class DemoShop implements Planner.Optimizer, Evidence {
     return List.of(arguments).contains(Demo.NAME);
   }
 
-  ZoneOffset zone() {
-    return zone;
-  }
-
-  Day day() {
-    return day;
-  }
-
-  Replay replay() {
-    return replay;
-  }
-
-  /** Takes the replicas of the steps that have been played. */
-  void show(double[] replicas) {
-    played = replicas;
+  Story story() {
+    return story;
   }
 
   @Override
@@ -72,13 +79,11 @@ public final class DemoShop implements Planner.Optimizer, Evidence {
 
   @Override
   public Optional<Comparison.Ways> simulated() {
-    return Optional.of(played)
-        .filter(replicas -> Day.STEP.multipliedBy(replicas.length).toHours() >= 1)
-        .map(day::beside);
+    return story.compared();
   }
 
   @Override
   public CompletionStage<Decision> answer(PlanRequest request, long arrivedNanos) {
-    return CompletableFuture.supplyAsync(() -> replay.installation(0).preview(request));
+    return CompletableFuture.supplyAsync(() -> story.installation().preview(request));
   }
 }

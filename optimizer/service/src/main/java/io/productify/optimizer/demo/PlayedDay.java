@@ -1,7 +1,6 @@
 package io.productify.optimizer.demo;
 
 import io.productify.optimizer.demo.Terminal.Style;
-import io.productify.optimizer.tools.replay.Replay;
 import io.productify.optimizer.view.serving.ServingStates;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.quarkus.runtime.Quarkus;
@@ -13,19 +12,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 
 /** Plays the demo's day within the running service, whose console gets every decision. */
 public class PlayedDay implements QuarkusApplication {
-
-  /** Real time of a step, so that a fast machine does not outrun the reader. */
-  private static final Duration PACE = Duration.ofMillis(35);
 
   private final OptimizerConfig config;
   private final HttpServer server;
@@ -53,29 +44,11 @@ public class PlayedDay implements QuarkusApplication {
     if (!stay) {
       terminal.line("It ends with the demo; make demo DEMO_ARGS=--stay keeps it.");
     }
-    play(terminal, shop.get());
+    shop.get().story().play(terminal, this::setClock, console);
     if (stay) {
       Quarkus.waitForExit();
     }
     return 0;
-  }
-
-  private void play(Terminal terminal, DemoShop shop) {
-    ZoneOffset zone = shop.zone();
-    DayTable table = new DayTable(terminal, shop.day());
-    Replay replay = shop.replay();
-    Supplier<double[]> replicas =
-        () -> Arrays.stream(replay.ledger(0).replicas()).asDoubleStream().toArray();
-    table.head();
-    long began = System.nanoTime();
-    replay.run(
-        played -> {
-          setClock(Day.START.toInstant(zone).plus(Day.STEP.multipliedBy(played - 1L)));
-          table.row(played - 1, replicas.get());
-          shop.show(Arrays.copyOf(replicas.get(), played));
-          LockSupport.parkNanos(began + played * PACE.toNanos() - System.nanoTime());
-        });
-    table.summary(replicas.get(), console.states().get(0).slo().orElseThrow().served());
   }
 
   private void setClock(Instant now) {

@@ -52,7 +52,10 @@ final class PackedWindow {
     for (Series series : window.present()) {
       double[] all = window.column(series).orElseThrow();
       int end = 1 + grid.nearestIndex(window.newestSampleEpochSecond(series).orElseThrow());
-      int start = WHOLE.contains(series) ? 0 : Math.max(0, end - NEWEST_SAMPLES);
+      // The console plots the first tokens of model servers.
+      boolean plotted =
+          series == Series.RESPONSE_TIME && window.present().contains(Series.TOKEN_TIME);
+      int start = WHOLE.contains(series) || plotted ? 0 : Math.max(0, end - NEWEST_SAMPLES);
       float[] values = new float[end - start];
       for (int i = start; i < end; i++) {
         values[i - start] = (float) all[i];

@@ -50,6 +50,7 @@ public record ApplicationView(
    * @param blindSpots which requests the source counts otherwise than their clients saw them
    * @param queue the items that wait, if the load is a queue
    * @param cpu the use of the replicas, if that is the load
+   * @param model the first tokens, if the load is that of model servers
    * @param unit that of the load; empty if none was read
    */
   public record Counting(
@@ -57,6 +58,7 @@ public record ApplicationView(
       List<String> blindSpots,
       Optional<QueueState.Figures> queue,
       Optional<CpuFigures> cpu,
+      Optional<FirstTokens> model,
       Optional<String> unit) {
 
     static Counting of(Decision decision) {
@@ -65,6 +67,7 @@ public record ApplicationView(
           decision.load().map(load -> load.lesson().remarks().blindSpots()).orElse(List.of()),
           decision.queue(),
           decision.cpu(),
+          FirstTokens.of(decision),
           decision.unit());
     }
   }
