@@ -30,6 +30,8 @@ public final class ModelService implements SimulatedService {
   private int steps;
 
   /**
+   * The servers and their clients.
+   *
    * @param limitSeconds the time within which a client wants its first token
    */
   public record Setup(ModelProfile profile, double limitSeconds, long seed) {}

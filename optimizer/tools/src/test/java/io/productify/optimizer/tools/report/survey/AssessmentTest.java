@@ -16,6 +16,7 @@ import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
 import io.productify.optimizer.view.advice.Platform;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -92,7 +93,7 @@ class AssessmentTest {
 
     assertThat(report.verdict()).isEqualTo(finding);
     assertThat(report.ran(Past::provenRate)).isCloseTo(rate, within(50.0));
-    assertThat(report.planned().configuration())
+    assertThat(Objects.requireNonNull(report.planned()).configuration())
         .contains("vllm:chat", "serviceLevel: 99")
         .doesNotContain("requests_per_second_per_replica");
     assertThat(report.use().gpus()).isEqualTo(2);
