@@ -42,6 +42,8 @@ public final class DemoShop implements Planner.Optimizer, Evidence {
     Optional<Comparison.Ways> compared();
 
     /**
+     * Plays it to its end.
+     *
      * @param clock is told the time of each step
      */
     void play(Terminal terminal, Consumer<Instant> clock, ServingStates console);
