@@ -29,6 +29,7 @@ job "chat" {
         "traefik.http.middlewares.completions.replacepath.path=/v1/completions",
         # Traefik takes a replica that still starts for healthy whenever it reloads.
         "traefik.http.middlewares.again.retry.attempts=15",
+        "traefik.http.middlewares.again.retry.retrynonidempotentmethod=true",
         "traefik.http.services.chat.loadbalancer.healthcheck.path=/health",
         "traefik.http.services.chat.loadbalancer.healthcheck.interval=2s",
         "traefik.http.services.chat.loadbalancer.healthcheck.timeout=1900ms",

@@ -1,14 +1,15 @@
 package io.productify.e2e.stand;
 
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.net.Proxy;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -19,7 +20,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** An open-loop client of a model, which reads each stream of tokens to its end. */
 final class ChatClient implements AutoCloseable {
@@ -32,8 +32,8 @@ final class ChatClient implements AutoCloseable {
   /** The model has more tokens than these. Prompts are random, so that no cache holds them. */
   private static final int VOCABULARY = 900;
 
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final int TIMEOUT_MILLIS = 60_000;
+
   private final ExecutorService readers = Executors.newCachedThreadPool();
   private final List<CompletableFuture<Response>> sent = new CopyOnWriteArrayList<>();
   private final Random random = new Random(1);
@@ -43,7 +43,7 @@ final class ChatClient implements AutoCloseable {
    * @param firstToken the time until it came; empty if none did
    * @param complete whether the server has ended it at the requested length
    */
-  record Response(Instant sent, Optional<Duration> firstToken, boolean complete) {}
+  record Response(Optional<Duration> firstToken, boolean complete) {}
 
   ChatClient(String address) {
     this.address = URI.create(address);
@@ -54,7 +54,7 @@ final class ChatClient implements AutoCloseable {
     for (Instant due = after(Instant.now(), perSecond);
         due.isBefore(end);
         due = after(due, perSecond)) {
-      HttpRequest request = request();
+      String request = request();
       while (Instant.now().isBefore(due)) {
         LockSupport.parkNanos(Duration.between(Instant.now(), due).toNanos());
       }
@@ -67,41 +67,48 @@ final class ChatClient implements AutoCloseable {
     return last.plusNanos((long) (1e9 * random.nextExponential() / perSecond.applyAsDouble(last)));
   }
 
-  private HttpRequest request() {
+  private String request() {
     String prompt =
         random
             .ints(length(MEAN_PROMPT), 0, VOCABULARY)
             .mapToObj(Integer::toString)
             .collect(Collectors.joining(","));
-    return HttpRequest.newBuilder(address)
-        .header("Content-Type", "application/json")
-        .timeout(Duration.ofMinutes(1))
-        .POST(
-            HttpRequest.BodyPublishers.ofString(
-                "{\"model\":\"chat\",\"stream\":true,\"max_tokens\":%d,\"prompt\":[%s]}"
-                    .formatted(length(MEAN_ANSWER), prompt)))
-        .build();
+    return "{\"model\":\"chat\",\"stream\":true,\"max_tokens\":%d,\"prompt\":[%s]}"
+        .formatted(length(MEAN_ANSWER), prompt);
   }
 
   private int length(int mean) {
     return mean / 2 + random.nextInt(mean + 1);
   }
 
-  private Response read(HttpRequest request, Instant due) {
+  /** Each request has a connection of its own, so that none fails on one that is being closed. */
+  private BufferedReader post(String request) throws IOException {
+    URLConnection connection = address.toURL().openConnection(Proxy.NO_PROXY);
+    connection.setRequestProperty("Content-Type", "application/json");
+    connection.setRequestProperty("Connection", "close");
+    connection.setReadTimeout(TIMEOUT_MILLIS);
+    connection.setDoOutput(true);
+    try (OutputStream body = connection.getOutputStream()) {
+      body.write(request.getBytes(StandardCharsets.UTF_8));
+    }
+    return new BufferedReader(
+        new InputStreamReader(connection.getInputStream(), StandardCharsets.UTF_8));
+  }
+
+  private Response read(String request, Instant due) {
     Optional<Duration> firstToken = Optional.empty();
     boolean complete = false;
-    try (Stream<String> lines = http.send(request, BodyHandlers.ofLines()).body()) {
-      Iterator<String> tokens = lines.filter(line -> line.contains("\"choices\"")).iterator();
-      while (tokens.hasNext()) {
-        complete = tokens.next().contains("\"finish_reason\":\"length\"");
-        firstToken = firstToken.or(() -> Optional.of(Duration.between(due, Instant.now())));
+    try (BufferedReader stream = post(request)) {
+      for (String line = stream.readLine(); line != null; line = stream.readLine()) {
+        if (line.contains("\"choices\"")) {
+          complete = line.contains("\"finish_reason\":\"length\"");
+          firstToken = firstToken.or(() -> Optional.of(Duration.between(due, Instant.now())));
+        }
       }
-    } catch (IOException | UncheckedIOException e) {
-      return new Response(due, firstToken, false);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    } catch (IOException e) {
+      System.out.println("a request has failed: " + e);
     }
-    return new Response(due, firstToken, complete);
+    return new Response(firstToken, complete);
   }
 
   /** Waits for the end of every stream. */

@@ -154,7 +154,8 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
                         objective(),
                         parameters.interTokenSeconds(),
                         parameters.concurrencyPerReplica())));
-    // Without a capacity the count stays, so each replica is planned with all of the load.
+    // Without a capacity a floor keeps the count. A replica is then taken to serve twice the whole
+    // load, so that only a forecast of far more adds any.
     ModelNeed need =
         new ModelNeed(
             tokens,
