@@ -8,6 +8,7 @@ import io.productify.optimizer.adapters.prometheus.Endpoint;
 import io.productify.optimizer.adapters.prometheus.LoadSourceFile;
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.adapters.prometheus.PrometheusObjectives;
+import io.productify.optimizer.adapters.prometheus.PrometheusPodLoads;
 import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.adapters.prometheus.RealPrometheus;
@@ -31,6 +32,7 @@ import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.LoadSource.Convention;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Orchestrator;
+import io.productify.optimizer.load.source.PodNames;
 import io.productify.optimizer.testing.Await;
 import io.productify.optimizer.tools.doctor.Doctor;
 import io.vertx.core.http.HttpServerOptions;
@@ -223,6 +225,11 @@ class RealStoreRulesTest {
                 .toList());
       }
       resources(vertx, url);
+      try (PrometheusPodLoads pods = new PrometheusPodLoads(vertx, settings(url))) {
+        pods.of("prod", new PodNames("deployment", WORKLOADS.get(0)), NOW)
+            .toCompletableFuture()
+            .join();
+      }
       awaited(ScrapedSetup.read(vertx, settings(url), NOW));
       commands(url, folder);
     } finally {
