@@ -37,7 +37,7 @@ test-all: scenario-tests test store-tests ## also run the checkers, real servers
 e2e: ## run only the scenarios on real parts (PLATFORM=nomad, swarm, kubernetes, newest-kubernetes, pods, cpu, replicas, gateway, models or stores)
 	@e2e/run "$(PLATFORM)" $(TEST_ARGS)
 
-simulate: ## search random worlds for harm (SEED=random SEEDS=10 LOAD=requests, queues, cpu, healthy or unseen); with HOURS, check the invariants instead; with ASSIST=1, compare with an HPA alone
+simulate: ## search random scenarios for errors and waste (SEED=random SEEDS=10 LOAD=requests, queues, cpu, healthy or unseen); with HOURS, check the invariants instead; with ASSIST=1, compare with an HPA alone
 	$(if $(SEARCH_$(LOAD)),,$(error LOAD must be requests, queues, cpu, healthy or unseen, was '$(LOAD)'))
 	@seed=$(or $(SEED),$$(date +%s)); echo "from seed $$seed"; reports=optimizer/simulation/target/surefire-reports; rm -rf $$reports; \
 	$(MVN) -q test -pl optimizer/simulation -Dspotless.check.skip=true -Dsimulation.seed=$$seed \

@@ -41,7 +41,7 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: '{{ $labels.app }} needs {{ $value }} more replicas, and their order has no effect'
+          summary: '{{ $labels.app }} needs {{ $value }} more replicas, and the orchestrator does not start them'
           runbook: docs/how-to/runbook.md#productifyscaleuprefused
 
       - alert: ProductifyMetricsUnavailable
@@ -50,7 +50,7 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: 'planning requests fail, because Prometheus does not answer or a required series is empty'
+          summary: 'planning requests fail, because Prometheus does not respond or a required series is empty'
           runbook: docs/how-to/runbook.md#productifymetricsunavailable
 
       # One round of more replicas ends sooner. A share of the time counts, because each round has a pause.
@@ -95,7 +95,7 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: 'replica counts do not fall, because Prometheus answers only in part, a gauge is negative, or the decision log is down'
+          summary: 'replica counts do not fall, because Prometheus returns partial data, a gauge is negative, or the decision log is down'
           runbook: docs/how-to/runbook.md#productifyloadindoubt
 
       - alert: ProductifyFallbacks
@@ -106,7 +106,7 @@ groups:
         labels:
           severity: page
         annotations:
-          summary: '{{ $value | humanizePercentage }} of the answers are fallbacks, not plans'
+          summary: '{{ $value | humanizePercentage }} of the responses are fallbacks, not plans'
           runbook: docs/how-to/runbook.md#productifyfallbacks
 
       - alert: ProductifyOverloaded
@@ -161,7 +161,7 @@ groups:
         labels:
           severity: ticket
         annotations:
-          summary: 'decisions are lost, because their store is down or too slow'
+          summary: 'decisions are lost, because their database is down or too slow'
           runbook: docs/how-to/runbook.md#productifydecisionsdropped
 
   # Burn rate: the share of the load that was not served, divided by the share that the promise allows.

@@ -73,7 +73,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page}
             exp_annotations:
-              summary: 'planning requests fail, because Prometheus does not answer or a required series is empty'
+              summary: 'planning requests fail, because Prometheus does not respond or a required series is empty'
               runbook: docs/how-to/runbook.md#productifymetricsunavailable
 
   - name: partial data alerts after 15 minutes
@@ -92,7 +92,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket}
             exp_annotations:
-              summary: 'replica counts do not fall, because Prometheus answers only in part, a gauge is negative, or the decision log is down'
+              summary: 'replica counts do not fall, because Prometheus returns partial data, a gauge is negative, or the decision log is down'
               runbook: docs/how-to/runbook.md#productifyloadindoubt
 
   - name: 10 % fallbacks do not alert
@@ -123,7 +123,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page}
             exp_annotations:
-              summary: '12.5% of the answers are fallbacks, not plans'
+              summary: '12.5% of the responses are fallbacks, not plans'
               runbook: docs/how-to/runbook.md#productifyfallbacks
 
   - name: refused requests alert after five minutes, a short burst does not
@@ -214,7 +214,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, instance: 'a:8080'}
             exp_annotations:
-              summary: 'decisions are lost, because their store is down or too slow'
+              summary: 'decisions are lost, because their database is down or too slow'
               runbook: docs/how-to/runbook.md#productifydecisionsdropped
 
   - name: plans limited by max alert above 50 %, other limits do not
@@ -550,7 +550,7 @@ tests:
         exp_alerts:
           - exp_labels: {severity: page, group: web, app: canary}
             exp_annotations:
-              summary: 'canary needs 4 more replicas, and their order has no effect'
+              summary: 'canary needs 4 more replicas, and the orchestrator does not start them'
               runbook: docs/how-to/runbook.md#productifyscaleuprefused
       - eval_time: 10m
         alertname: ProductifyScaleUpRefused

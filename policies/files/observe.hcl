@@ -35,7 +35,7 @@ scaling "shop-web" {
 
         cache_size = 60
 
-        # Nothing is really ordered, so the plugin must not wait for replicas to start.
+        # Nothing is really scaled, so the plugin must not wait for replicas to start.
         startup_grace = "0s"
       }
     }

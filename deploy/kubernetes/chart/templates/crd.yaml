@@ -183,6 +183,7 @@ spec:
                 desiredReplicas: {type: integer, description: The count that the controller would restore.}
                 shortReason: {type: string, description: The decision and its one deciding cause.}
                 reason: {type: string, description: All that the optimizer's count follows from.}
+                details: {type: array, items: {type: string}, description: The parts of the reason as labelled lines.}
                 loadReason: {type: string, description: Why the label has chosen this load.}
                 requestsPerSecond: {type: number, description: 'The load in requests or items, within a tenth.'}
                 backlog: {type: integer, description: The items of a queue that are not done.}

@@ -19,7 +19,7 @@ traefik:
       refused: '{code=~"429|8"}'
       abandoned: '{code=~"499|1"}'
       without_work: '{code=~"40[1345]"}'
-      blind_spots: gRPC calls that miss their deadline or fail after their headers count as answered, so prefer the source grpc for them
+      blind_spots: gRPC calls that miss their deadline or fail after their headers count as successful, so prefer the source grpc for them
       histogram: traefik_router_request_duration_seconds{protocol!~"websocket|sse"}
       ready: traefik_service_server_up
     - <<: *traefik
@@ -53,7 +53,7 @@ envoy:
           retries: envoy_cluster_upstream_rq_retry
           in_progress: envoy_cluster_upstream_rq_active
           blind_spots:
-            - errors of gRPC count as answered
+            - errors of gRPC count as successful
             - the response time leaves out timeouts and aborts
           histogram: envoy_cluster_upstream_rq_time
           unit: milliseconds
@@ -93,7 +93,7 @@ haproxy:
       requests: haproxy_backend_http_requests_total
       errors: haproxy_backend_http_responses_total{code="5xx"}
       abandoned: haproxy_backend_client_aborts_total
-      blind_spots: requests whose client gave up count as answered, unless the backend has option abortonclose
+      blind_spots: requests whose client gave up count as successful, unless the backend has option abortonclose
       gauge: [haproxy_backend_response_time_average_seconds, haproxy_backend_queue_time_average_seconds]
       ready: haproxy_backend_active_servers
 
@@ -108,7 +108,7 @@ caddy:
       abandoned: '{code="499"}'
       without_work: '{code=~"40[1345]"}'
       blind_spots:
-        - up to Caddy 2.11.4, requests whose client gave up count as answered
+        - up to Caddy 2.11.4, requests whose client gave up count as successful
         - a handler's error without a status is not counted
       histogram: caddy_http_request_duration_seconds
 
@@ -127,7 +127,7 @@ nginx:
       abandoned: '{status="499"}'
       blind_spots:
         - its rate limiter's refusals count as failed, unless limit-req-status-code and limit-conn-status-code are 429
-        - with --report-status-classes, refused and abandoned requests count as answered
+        - with --report-status-classes, refused and abandoned requests count as successful
       histogram: nginx_ingress_controller_request_duration_seconds{status!~"1.."}
 
 kong:
@@ -208,7 +208,7 @@ micrometer:
       requests: http_server_requests_seconds_count
       errors: ['{status=~"5.."}', '{outcome="SERVER_ERROR"}']
       abandoned: '{status=~"499|RESET"}'
-      blind_spots: &inside requests whose client gave up count as answered, unless the server notices that
+      blind_spots: &inside requests whose client gave up count as successful, unless the server notices that
       histogram: http_server_requests_seconds
       pool_size: [tomcat_threads_config_max_threads, jetty_threads_config_max]
     # Its registry for OTLP counts in milliseconds.
@@ -268,7 +268,7 @@ spanmetrics:
       without_work: '{http_response_status_code=~"40[1345]"}'
       blind_spots:
         - sampling lowers the load
-        - 429s and 404s count as answered, unless http.response.status_code is a dimension
+        - 429s and 404s count as successful, unless http.response.status_code is a dimension
       histogram: traces_span_metrics_duration_seconds
       unit: seconds
     # The connector of the OpenTelemetry Collector.
@@ -297,7 +297,7 @@ http:
       without_work: ['{code=~"40[1345]"}', '{status=~"40[1345]"}', '{status_code=~"40[1345]"}']
       blind_spots:
         - *inside
-        - with statuses in classes such as 4xx, refused requests count as answered
+        - with statuses in classes such as 4xx, refused requests count as successful
         - if the histogram has no status, a scanner's 404s count as load
       histogram: http_request_duration_seconds
     # Express and prometheus-net.

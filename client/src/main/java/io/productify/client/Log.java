@@ -37,7 +37,7 @@ public final class Log {
   /** Says that the trouble with a subject is over, if there was any. */
   public synchronized void mended(String subject) {
     if (warned.remove(subject) != null) {
-      info(subject + ": in order again");
+      info(subject + ": recovered");
     }
   }
 

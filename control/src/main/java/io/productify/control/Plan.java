@@ -46,7 +46,7 @@ public record Plan(
       if (shortReason.isEmpty()) {
         return reason;
       }
-      return shortReason.endsWith(reason) ? shortReason : shortReason + " | " + reason;
+      return shortReason.endsWith(reason) ? shortReason : shortReason + Reasons.BETWEEN + reason;
     }
 
     /** Creates an origin with the engine and the reason alone. */

@@ -64,8 +64,16 @@ public record Result(int wanted, String cause, List<Correction> corrections, Sta
 
   /** Returns the cause and all corrections in one sentence. */
   public String reason() {
-    return cause
-        + corrections.stream().map(one -> "; " + one.remark()).collect(Collectors.joining());
+    return cause + remarks();
+  }
+
+  /** Returns the reason without the optimizer's details, for a message that states the change. */
+  public String briefReason() {
+    return Reasons.withoutAction(Reasons.brief(cause)) + remarks();
+  }
+
+  private String remarks() {
+    return corrections.stream().map(one -> "; " + one.remark()).collect(Collectors.joining());
   }
 
   public boolean isCorrectedBy(Rule rule) {

@@ -65,7 +65,7 @@ final class EvaluationLog {
     Map<String, Object> fields = namesOf(identity);
     fields.put("before", before);
     fields.put("running", running);
-    log.log(Level.WARN, "the count fell without an order", fields);
+    log.log(Level.WARN, "the count fell without a scaling request", fields);
     meter.get().countReset();
   }
 

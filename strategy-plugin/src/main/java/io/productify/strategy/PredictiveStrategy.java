@@ -205,11 +205,12 @@ final class PredictiveStrategy {
     }
     Answer restoring =
         resetFrom.isPresent()
-            ? answer.noting("the count fell from " + resetFrom.getAsInt() + " without an order")
+            ? answer.noting(
+                "the count fell from " + resetFrom.getAsInt() + " without a scaling request")
             : answer;
     return state.orderRefused()
         ? restoring.noting(
-            "Nomad starts no replica for this order: a deployment, a cooldown or the policy's max"
+            "Nomad starts no replica for this scale-up: a deployment, a cooldown or the policy's max"
                 + " may hold it back")
         : restoring;
   }

@@ -86,9 +86,9 @@ class ConsoleTest {
   @ParameterizedTest
   @CsvSource({
     "web/bookshop, Short, the maximum is 5, Raise the maximum",
-    "web/search, Steady, Stays at 3 replicas, 'promised 99.9 %'",
+    "web/search, Steady, Keeping 3 replicas, 'the SLO is 99.9 %'",
     "web/idle, Off, No replica, Set service_level",
-    "-/held, Steady, Stays at 4 replicas, current signals"
+    "-/held, Steady, Keeping 4 replicas, current signals"
   })
   void eachStateHasItsSentenceAndAnswers(
       String place, String status, String sentence, String answer) {

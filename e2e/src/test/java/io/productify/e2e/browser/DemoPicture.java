@@ -31,10 +31,7 @@ class DemoPicture {
     try (Scene scene = new Scene(parts, "demo-picture")) {
       Browser browser = scene.own(Browser.start(scene.path("pictures")));
       ChildProcess demo =
-          scene.start(
-              "demo",
-              List.of(parts.optimizer().toString(), "demo", "--stay", "--no-outage"),
-              Map.of());
+          scene.start("demo", List.of(parts.optimizer().toString(), "demo", "--stay"), Map.of());
       Matcher console = CONSOLE.matcher(demo.awaitLine(0, CONSOLE.pattern()));
       assertThat(console.find()).isTrue();
       // The night ends: the load is still low, and the plan goes ahead of it.

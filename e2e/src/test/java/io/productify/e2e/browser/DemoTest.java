@@ -35,7 +35,7 @@ class DemoTest {
   @Test
   @Tag("real-chromium")
   void playsTheDayAsTheQuickStartShowsItAndTheConsoleAgrees() throws IOException {
-    ChildProcess demo = demo("--stay");
+    ChildProcess demo = demo("--stay", "--outage");
     demo.awaitLine(0, "^fixed count");
 
     List<String> lines = demo.log().lines();

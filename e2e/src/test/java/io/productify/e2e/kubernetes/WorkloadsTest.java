@@ -206,8 +206,7 @@ class WorkloadsTest {
 
     cluster.api.patch(tried.resource(), "{'spec':{'mode':'serve'}}");
     cluster.api.delete(hpa);
-    assertThat(tried.awaitEvent("Scaled"))
-        .isEqualTo("Normal 3 -> 1: 3 to 1 pod: a fixed count of 1");
+    assertThat(tried.awaitEvent("Scaled")).isEqualTo("Normal 3 -> 1: a fixed count of 1");
 
     cluster.api.patch(
         tried.resource(), "{'metadata':{'annotations':{'productify.io/paused-replicas':'2'}}}");

@@ -64,7 +64,7 @@ class HostSignalTest {
       stage.exporter.rejected(2);
       Await.until("that the signal is up", () -> wanted(stage).equals("1"));
       stage.cpu(3, 99);
-      Await.until("that a machine is ordered", () -> !machines.orders().isEmpty());
+      Await.until("that a machine is requested", () -> !machines.orders().isEmpty());
       assertThat(machines.orders()).containsExactly(4);
       Await.until(
           "a shortfall of two replicas",

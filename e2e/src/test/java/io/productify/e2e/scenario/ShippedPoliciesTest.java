@@ -18,7 +18,7 @@ class ShippedPoliciesTest {
 
   /** Late scrapes move a rate by some percent. */
   private static final String PLAN_FOR_550 =
-      "plan step .* from milp: .* \\| 5\\d\\d requests/s now.*: \\d+ replicas, 50\\.0 requests/s each.*";
+      "(Scaling|Keeping) .* \\| 5\\d\\d requests/s now.*: \\d+ replicas, 50\\.0 requests/s each.*; plan step .* from milp.*";
 
   private static Stage stage;
   private static AutoscalerAgent agent;

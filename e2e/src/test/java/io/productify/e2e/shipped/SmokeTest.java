@@ -41,7 +41,9 @@ class SmokeTest {
 
     Action action = plugin.run(new Evaluation("smoke", "vector(1)", policy, 1), 1);
 
-    assertThat(action.reason()).startsWith("plan step 1").contains("from milp", "requests/s");
+    assertThat(action.reason())
+        .matches("(Scaling|Keeping) .*")
+        .contains("; plan step 1", "from milp", "requests/s");
     assertThat(action.count()).isGreaterThanOrEqualTo(5);
   }
 

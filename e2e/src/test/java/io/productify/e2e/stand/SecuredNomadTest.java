@@ -83,7 +83,7 @@ class SecuredNomadTest {
         Visitors ofCart = new Visitors(stand, cart, 12)) {
       both.forEach(job -> awaitSettled(job, 6));
       awaitSettled(cache, 2);
-      both.forEach(job -> awaitReason(job, "stays at 6 replicas"));
+      both.forEach(job -> awaitReason(job, "Keeping 6 replicas"));
       theDoctorTellsWhatEachTokenLacks();
 
       both.forEach(job -> deploy(job.file().with(2, "-workers=3")));
@@ -125,11 +125,11 @@ class SecuredNomadTest {
                         order -> {
                           assertThat(List.of(order.from(), order.to())).containsExactly(2, 6);
                           assertThat(order.reason())
-                              .contains("the count fell from 6 without an order")
+                              .contains("the count fell from 6 without a scaling request")
                               .doesNotContain("no replica");
                         }));
     assertThat(stand.agent().log().lines())
-        .filteredOn(line -> line.contains("the count fell without an order"))
+        .filteredOn(line -> line.contains("the count fell without a scaling request"))
         .hasSize(2);
     assertThat(cache.orders().get(0).reason())
         .contains("node share: 100 % of 2 eligible nodes is 2");
@@ -193,8 +193,8 @@ class SecuredNomadTest {
   }
 
   private static void theRefusalIsSaid(Job job, String blocker) {
-    assertThat(awaitReason(job, "2 to 6 replicas: blocked by " + blocker))
-        .doesNotContain("starting", "probe", "held at min");
+    assertThat(awaitReason(job, "Scaling 2 → 6: blocked by " + blocker))
+        .doesNotContain("starting", "to test whether", "scale-down test", "held at min");
     String alerting =
         "pfy_optimizer_refused_replicas{app=~'%s.*'} == 4".formatted(job.file().name());
     Await.until("the series of the alert", () -> hasResult(alerting));

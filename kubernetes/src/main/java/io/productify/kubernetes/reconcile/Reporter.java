@@ -75,7 +75,7 @@ final class Reporter {
    */
   void scaled(Pass pass, Result result, Optional<Decision> decision) {
     Workload from = pass.workload();
-    String change = changed(pass, "Scaled", result.count(), result.reason());
+    String change = changed(pass, "Scaled", result.count(), result.briefReason());
     open.ifPresent(order -> close(order, from, "the count was changed again"));
     // A minimum is no order: the assisted autoscaler may keep more.
     open =

@@ -3,6 +3,7 @@ package io.productify.kubernetes.reconcile;
 import io.productify.client.Decision;
 import io.productify.client.Json;
 import io.productify.control.Follower;
+import io.productify.control.Reasons;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,7 +33,7 @@ record Status(
     long generation,
     OptionalInt current,
     OptionalInt desired,
-    Reasons reason,
+    Why reason,
     Figures figures,
     Optional<Scaling> scaling,
     List<Condition> conditions,
@@ -57,12 +58,17 @@ record Status(
   private static final Pattern NUMBER = Pattern.compile("\\d[\\d.,]*");
 
   /** The decision with its one cause, and the details. Both are empty without a plan. */
-  record Reasons(String brief, String details) {
+  record Why(String brief, String details) {
 
-    static final Reasons NONE = new Reasons("", "");
+    static final Why NONE = new Why("", "");
 
-    static Reasons of(Decision decision) {
-      return new Reasons(decision.plan().origin().shortReason(), decision.plan().origin().reason());
+    static Why of(Decision decision) {
+      return new Why(decision.plan().origin().shortReason(), decision.plan().origin().reason());
+    }
+
+    /** {@code kubectl describe} prints each on a line of its own. */
+    List<String> lines() {
+      return Reasons.details(details).stream().map(Reasons.Detail::line).toList();
     }
   }
 
@@ -174,7 +180,7 @@ record Status(
       long generation,
       OptionalInt current,
       OptionalInt desired,
-      Reasons reason,
+      Why reason,
       Figures figures,
       Optional<Scaling> scaling,
       List<Condition> conditions) {
@@ -224,6 +230,9 @@ record Status(
     desired.ifPresent(count -> body.put("desiredReplicas", count));
     body.putAll(Map.of("shortReason", reason.brief(), "reason", reason.details()));
     body.values().removeIf(""::equals);
+    if (!reason.details().isEmpty()) {
+      body.put("details", reason.lines());
+    }
     figures.load().ifPresent(rate -> body.put("requestsPerSecond", rate));
     figures
         .served()

@@ -28,7 +28,7 @@ final class Statuses {
         resource.generation(),
         OptionalInt.of(workload.running()),
         result.next().desired(),
-        Status.Reasons.of(decision),
+        Status.Why.of(decision),
         Status.Figures.of(decision.answer()),
         Optional.of(scaling(result)).filter(any -> !resource.isStatic()),
         List.of(
@@ -62,7 +62,7 @@ final class Statuses {
         resource.generation(),
         OptionalInt.of(pass.workload().running()),
         desired,
-        decision.map(Status.Reasons::of).orElse(Status.Reasons.NONE),
+        decision.map(Status.Why::of).orElse(Status.Why.NONE),
         decision.map(made -> Status.Figures.of(made.answer())).orElse(Status.Figures.UNKNOWN),
         Optional.empty(),
         List.of(
@@ -100,7 +100,7 @@ final class Statuses {
         resource.generation(),
         workload.stream().mapToInt(Workload::running).findAny(),
         desired,
-        Status.Reasons.NONE,
+        Status.Why.NONE,
         Status.Figures.UNKNOWN,
         Optional.of(Status.Scaling.failed(message)).filter(any -> !resource.isStatic()),
         Stream.of(

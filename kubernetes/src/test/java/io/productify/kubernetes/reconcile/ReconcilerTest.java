@@ -102,6 +102,19 @@ class ReconcilerTest {
   }
 
   @Test
+  void anEventStatesTheChangeOnceAndTheStatusHasTheDetailsAsLines() {
+    String reasons =
+        "short_reason:'Scaling 3 → 5: busy',reason:'9.00 requests/s now: 5 replicas; 1 is starting'";
+
+    at(0, plan(5).replace("reason:why", reasons));
+
+    assertThat(cluster.events).containsExactly("Scaled 3 -> 5: busy");
+    assertThat(cluster.status.at("details").toString())
+        .containsSubsequence(
+            "Load: 9.00 requests/s now", "Capacity: 5 replicas", "Note: 1 is starting");
+  }
+
+  @Test
   void aPlanLastsForTheIntervalUnlessTheCountOrTheSpecChanges() {
     at(0, plan(5));
     assertThat(at(14, plan(8))).isEqualTo(5);

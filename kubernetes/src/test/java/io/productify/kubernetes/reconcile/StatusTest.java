@@ -24,7 +24,7 @@ class StatusTest {
         1,
         OptionalInt.of(3),
         OptionalInt.of(3),
-        new Status.Reasons("", reason),
+        new Status.Why("", reason),
         Status.Figures.of(answer),
         Optional.of(Status.Scaling.at(3, "settled at 3")),
         List.of(new Status.Condition(Status.READY, true, "Planned", "")));
@@ -58,7 +58,7 @@ class StatusTest {
             1,
             OptionalInt.empty(),
             OptionalInt.empty(),
-            Status.Reasons.NONE,
+            Status.Why.NONE,
             Status.Figures.UNKNOWN,
             Optional.empty(),
             List.of());
@@ -75,7 +75,7 @@ class StatusTest {
             1,
             OptionalInt.of(3),
             OptionalInt.of(3),
-            new Status.Reasons("", ""),
+            new Status.Why("", ""),
             Status.Figures.of(answer),
             Optional.empty(),
             List.of());

@@ -42,9 +42,9 @@ export function show(newest) {
     ${words.badge(summary)}</nav><h1>${words.headline(page)}</h1>`);
   showEvidence();
   render('observation', page.assist && !page.observing ? assist.card(page.assist) : observation.card(page));
-  render('why', html`<h2>Why ${counted(summary.replicas.next, 'replica')}?</h2>
+  render('why', html`<h2>${words.question(summary)}</h2>
     ${words.hasForecast(summary) && summary.requests_per_second_per_replica ? html`<dl>${words.why(page).map(figure)}</dl>` : ''}
-    <p id="reason" class="quiet">Reason of the newest decision: ${page.reason}</p>`);
+    <section id="reason" class="quiet"><h3>The newest decision</h3>${words.details(page.reason_details)}</section>`);
   render('capacity', replicaCard(page));
   render('budget', html`<h2>Error budget</h2>${budget(page)}`);
   render('compared', html`<h2>Is it worth it?</h2>${page.queue ? queue.compared : page.model ? model.compared : compared(page)}`);
@@ -95,7 +95,7 @@ function draw() {
 
 function budget({ summary: { service_level: promise }, unserved_by_day: days, planned_at: planned, rate_limited: limited, blind_spots: blind }) {
   if (!promise) {
-    return html`<p class="value">No promise</p><p>With <code>service_level = 99.9</code> in the policy, the fewest replicas run that serve 99.9 % of the load.</p>`;
+    return html`<p class="value">No SLO</p><p>With <code>service_level = 99.9</code> in the policy, the fewest replicas run that serve 99.9 % of the load.</p>`;
   }
   if (promise.served === undefined) {
     return html`<p class="value">Not known</p><p>${promise.replicas_look_full ? words.LOOKS_FULL : words.whyUnknown()}</p>`;
@@ -113,9 +113,9 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
       <text x="${place(0.5)}" y="112" text-anchor="middle">${days.length <= 7 || i % 7 === 3 ? name : ''}</text>`;
   });
   return html`<p class="value">${left > 0 ? `${percent(left)} left` : 'Used up'}</p>${bar(left, left < 0.25 ? 'warn' : 'good')}
-    <p>You promise that ${level(promise.promised)} of the ${page.model ? 'first tokens come on time' : WORDS[unit].promise} over ${counted(promise.window_days, 'day')}. In ${words.covered(promise)}: ${words.served(promise)}.</p>
+    <p>The SLO is that ${level(promise.promised)} of the ${page.model ? 'first tokens come on time' : WORDS[unit].promise} over ${counted(promise.window_days, 'day')}. In ${words.covered(promise)}: ${words.served(promise)}.</p>
     <svg class="plot" width="100%" height="116">${columns}<line class="event" x2="100%" y1="${94 - 90 * allowed / top}" y2="${94 - 90 * allowed / top}"/></svg>
-    <p class="quiet">Not served, by day (UTC). The line is the promise.</p>
+    <p class="quiet">Not served, by day (UTC). The line is the SLO.</p>
     ${limited > 0 ? html`<p>A rate limiter refuses ${number(limited)} requests/s. They are no load, and spend no budget.</p>` : ''}
     ${blind?.length ? html`<p class="quiet">Blind spots of this source: ${blind.join('; ')}.</p>` : ''}`;
 }

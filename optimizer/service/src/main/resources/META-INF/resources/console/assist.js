@@ -24,7 +24,7 @@ function cost({ setting, value, advised, replica_hours: hours, since }) {
 
 /** @param {Assist} assist */
 export function card({ min_replicas: minimum, held_by: holder, surplus }) {
-  const [name, detail] = holder ? HOLDERS[holder] : ['Not known', 'there is no plan, or the load is in doubt'];
+  const [name, detail] = holder ? HOLDERS[holder] : ['Not known', 'there is no plan, or the load data is incomplete'];
   return html`<h2>Beside your HPA</h2><dl>
     ${figure(['Its minimum', minimum, 'the plan sets it, and never the count', ''])}
     ${figure(['The count is held by', name, detail, ''])}

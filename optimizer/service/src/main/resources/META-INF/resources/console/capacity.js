@@ -12,10 +12,10 @@ import { clock, html, number, percent, rate, seconds } from './format.js';
  */
 
 const BASIS = {
-  typed: 'As typed. No lower rate has done harm, and no higher one is tried.',
+  typed: 'Configured. No lower rate has overloaded a replica, and no higher one is tried.',
   measured: 'Measured. It follows from the utilization of the resource that fills first.',
   guess: 'A guess that keeps the present count, until replicas have served well for two minutes.',
-  lower_bound: 'Learned. The knee is not found yet. Where the plan sets the count, probes try fewer replicas in small steps.',
+  lower_bound: 'Learned. The knee is not found yet. Where the plan sets the count, scale-down tests try fewer replicas in small steps.',
   limit: 'Learned. At higher rates requests have waited or failed.',
 };
 
@@ -81,13 +81,13 @@ export function card(capacity, promised, timed) {
   return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}${estimated ? ' (estimate)' : ''}</p>
     <p>${BASIS[capacity.basis]} ${drop ? `It was ${number(drop.before)} until ${drop.release ? 'the release at ' : ''}${clock(seconds(drop.at))}.` : ''}</p>
     ${utilization(capacity)}
-    <p ${capacity.basis === 'typed' || capacity.basis === 'guess' ? 'hidden' : ''}>${rate(evidence.proven_requests_per_second)} are proven since ${new Date(evidence.since).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}
+    <p ${capacity.basis === 'typed' || capacity.basis === 'guess' ? 'hidden' : ''}>${rate(evidence.proven_requests_per_second)} were served well since ${new Date(evidence.since).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}
       ${clock(seconds(evidence.since))}${timed ? `: ${number(evidence.concurrency_limit)} requests in progress, each of ${number(evidence.unloaded_ms)} ms without waiting` : ''}.</p>
     <div class="two" ${points.length > 0 ? '' : 'hidden'}>${!timed ? '' : plot(capacity, 'Mean response time, by requests/s of one replica',
       ({ response_ms: ms }) => (ms === null ? null : [Math.min(1, ms / top), `${number(ms)} ms`, ms > evidence.knee_ms ? 'short' : 'day']),
       [[evidence.unloaded_ms / top, `unloaded: ${number(evidence.unloaded_ms)} ms`], [evidence.knee_ms / top, `knee: ${number(evidence.knee_ms)} ms`]])}
     ${plot(capacity, 'Bad requests, by requests/s of one replica',
-      ({ bad_share: share }) => [height(share), `${percent(share)} bad`, share > allowed ? 'short' : 'day'], [[height(allowed), `promise: ${percent(allowed)}`]])}</div>`;
+      ({ bad_share: share }) => [height(share), `${percent(share)} bad`, share > allowed ? 'short' : 'day'], [[height(allowed), `SLO: ${percent(allowed)}`]])}</div>`;
 }
 
 /**
@@ -100,8 +100,8 @@ export function withoutProbes(capacity) {
   }
   return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}</p>
     ${utilization(capacity)}
-    <p>${capacity.basis === 'measured' ? BASIS.measured : capacity.basis === 'typed' ? 'As typed.' : 'This is estimated from its history or a typed capacity, with room to spare.'}
-      The requests are counted inside the replicas, where no overload shows, so no probe tries fewer replicas.</p>
+    <p>${capacity.basis === 'measured' ? BASIS.measured : capacity.basis === 'typed' ? 'Configured.' : 'This is estimated from its history or a configured capacity, with room to spare.'}
+      The requests are counted inside the replicas, where no overload shows, so there are no scale-down tests.</p>
     <p>To save more, set <code>concurrency_per_replica</code>, or use the load of a proxy in front of them: <code>optimizer doctor</code> names it.
       If the server takes every request at once, set <code>sees_overload = true</code>.</p>`;
 }

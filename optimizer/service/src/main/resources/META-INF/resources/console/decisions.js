@@ -2,7 +2,7 @@
 
 import * as api from './api.js';
 import { clock, counted, duration, html, render, seconds } from './format.js';
-import { decided } from './words.js';
+import { decided, details } from './words.js';
 
 const BACK_SECONDS = 3 * 3600;
 /** An outcome comes up to two minutes after its decision, so the newest part is read again. */
@@ -70,7 +70,7 @@ function groupLine({ first, until, size }) {
   const markup = html`<details id="decision-${first.decision_id}"><summary id="line-${first.decision_id}" class="line"><time>${clock(first.at)}</time>
     <b class="${to > from ? 'accent' : ''}">${from === to ? to : `${from} → ${to}`}</b><span>${decided(first)}${shortfall(first.outcome)}</span>
     <small>for ${duration(until - first.at)}, ${counted(size, 'decision')}</small></summary>
-    <p class="quiet">${first.reason} (check ${first.check.name}, decision ${first.decision_id})</p></details>`;
+    <div class="quiet">${details([...first.reason_details, { label: 'Decision', text: `${first.decision_id}, of the check ${first.check.name}` }])}</div></details>`;
   return { at: first.at, markup };
 }
 

@@ -78,7 +78,7 @@ function headline(totals) {
     return `${whole(inTrouble(totals))} of ${all} need${inTrouble(totals) === 1 ? 's' : ''} you.`;
   }
   if (totals.broken_promises > 0) {
-    return `${all}, ${whole(totals.broken_promises)} ${totals.covered_seconds < DAY_SECONDS ? 'over the error budget so far' : 'with a broken promise'}.`;
+    return `${all}, ${whole(totals.broken_promises)} ${totals.covered_seconds < DAY_SECONDS ? 'over the error budget so far' : 'below the SLO'}.`;
   }
   return totals.not_scaled === totals.applications ? `${all}, and no count is set from here.` : `${all}, and nothing to do.`;
 }
@@ -101,7 +101,7 @@ function filters(totals) {
 
 function budget({ service_level: promise, good_last_week: good }) {
   if (!promise) {
-    return html`<small>no promise</small>`;
+    return html`<small>no SLO</small>`;
   }
   if (promise.served === undefined) {
     return html`<small>not known</small>`;
@@ -127,7 +127,7 @@ function counts({ replicas, mode }) {
 function row(summary, now) {
   return html`<tr>
     <th scope="row"><a id="to${api.pathOf(summary)}" href="#${api.pathOf(summary)}">${nameOf(summary)}</a><small>${placeOf(summary)}</small></th>
-    <td>${badge(summary)}<small>${TROUBLE[summary.trouble]?.[0] ?? (brokenLastWeek(summary.service_level, { good: summary.good_last_week }) ? html`<span class="bad">promise broken</span>` : '')}</small></td>
+    <td>${badge(summary)}<small>${TROUBLE[summary.trouble]?.[0] ?? (brokenLastWeek(summary.service_level, { good: summary.good_last_week }) ? html`<span class="bad">SLO missed</span>` : '')}</small></td>
     <td class="count">${counts(summary)}</td>
     <td class="spark">${chart.small(chart.sceneOf(summary, now, BACK_SECONDS))}</td>
     <td class="wide">${budget(summary)}</td>

@@ -6,7 +6,7 @@ import { duration, figure, html, number, rate } from './format.js';
 /** @typedef {{ backlog: number, wait_seconds: number, max_wait_seconds: number, partitions: number, capacity_basis: keyof BASIS }} Queue */
 
 const BASIS = {
-  typed: 'as typed in the policy',
+  typed: 'as configured in the policy',
   lower_bound: 'learned, and may be more',
   limit: 'learned from a backlog',
 };

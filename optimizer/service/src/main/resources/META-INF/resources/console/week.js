@@ -90,5 +90,5 @@ export function card({ week, problem }, promised) {
   return html`<h2>The last week <small>${duration(week.known_hours * week.step_seconds)} in Prometheus</small></h2>${share}
     ${bars(week, `Load in ${rateUnit}`, week.load, (hour) => (broke(hour) ? 'short' : 'day'))}
     ${bars(week, 'Replicas', week.replicas, () => 'day')}
-    ${week.load.some((_, hour) => broke(hour)) ? html`<p class="quiet">In a red hour, more requests failed than the promise allows.</p>` : ''}`;
+    ${week.load.some((_, hour) => broke(hour)) ? html`<p class="quiet">In a red hour, more requests failed than the SLO allows.</p>` : ''}`;
 }

@@ -64,7 +64,7 @@ function decisive({ ahead, replicas }) {
 /** The last sentence of a short reason, which says whether to act; none if all is in order. */
 const advice = (brief) => brief?.match(/\. ([A-Z][^.]*)$/)?.[1];
 
-export function headline({ summary, observing, queue, measured_at: measured, short_reason: brief }) {
+export function headline({ summary, queue, measured_at: measured, short_reason: brief }) {
   const { trouble, status, replicas: { now, next, next_at: at, max } } = summary;
   const running = counted(now, 'replica');
   if (trouble === 'at_max' && mostNeeded(summary) > max) {
@@ -77,7 +77,7 @@ export function headline({ summary, observing, queue, measured_at: measured, sho
     return 'No replica is running, and none is planned.';
   }
   if (!trouble || (trouble === 'overloaded' && !queue && advice(brief))) {
-    return `${observing ? 'It ' : brief[0].toUpperCase()}${observing ? brief : brief.slice(1)}.`;
+    return `${brief[0].toUpperCase()}${brief.slice(1)}.`;
   }
   const change = summary.mode === 'serve' ? `${running} now, ${next} at ${clock(seconds(at))}` : `${running} now, ${next} recommended`;
   if (queue && trouble === 'overloaded') {
@@ -171,7 +171,7 @@ function kept(promise, week) {
   if (promise.served === undefined) {
     return ['Not known', promise.replicas_look_full ? LOOKS_FULL : whyUnknown(), 'warn'];
   }
-  const promised = `promised ${level(promise.promised)} over ${counted(promise.window_days, 'day')}`;
+  const promised = `the SLO is ${level(promise.promised)} over ${counted(promise.window_days, 'day')}`;
   if (brokenLastWeek(promise, week)) {
     return ['Not in the last week', `${level(week.good)} good in Prometheus; ${promised}.`, 'bad'];
   }
@@ -210,7 +210,7 @@ function action({ summary, observing, short_reason: brief }, week) {
   }
   if (promise?.error_budget_left < 0) {
     return promise.measured && promise.served + promise.lost < promise.promised
-      ? [`Look at the ${unit === 'items' ? 'late items' : 'bad requests'}`, 'They broke the promise, and more replicas would not have helped.', 'warn']
+      ? [`Look at the ${unit === 'items' ? 'late items' : 'bad requests'}`, 'They violated the SLO, and more replicas would not have helped.', 'warn']
       : ['Nothing now', 'Later, look at the days on which load was not served.', 'calm'];
   }
   if (summary.mode !== 'serve') {
@@ -224,10 +224,15 @@ export function answers(page, week) {
   const { answer, detail, tone } = trust(page);
   return [
     ['Is it working?', ...working(page)],
-    ['Is the promise kept?', ...kept(page.summary.service_level, week)],
+    ['Is the SLO met?', ...kept(page.summary.service_level, week)],
     ['Can I trust the forecast?', answer, detail, tone],
     ['What do I have to do?', ...action(page, week)],
   ];
+}
+
+/** The heading above the figures of a count. The next change of a plan may lie ahead, while the headline tells of now. */
+export function question({ mode, replicas: { now, next, next_at: at } }) {
+  return `Why ${counted(next, 'replica')}${mode === 'serve' && next !== now ? ` at ${clock(seconds(at))}` : ''}?`;
 }
 
 /** The way from the load to the count. */
@@ -244,7 +249,7 @@ export function why({ summary, accuracy, startup_seconds: startup, startup_learn
   }
   const limited = Math.max(min, Math.min(needed, max || needed));
   const headroom = summary.service_level ? `, with headroom for ${level(summary.service_level.promised)}` : '';
-  const timing = next > now ? `ordered ${duration(startup)} before${learned ? ', as learned' : ', as set or assumed'}` : 'as long as the load stays so';
+  const timing = next > now ? `started ${duration(startup)} before${learned ? ', as learned' : ', as set or assumed'}` : 'as long as the load stays so';
   return [
     ['Load now', number(loadNow(summary) ?? load), `${rateUnit}, in the last minute`],
     [`Expected at ${clock(at)}`, number(load), `${rateUnit}; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],
@@ -260,10 +265,13 @@ export function rule(name) {
   return `${name.startsWith('hpa') ? 'Kubernetes’ HPA' : 'target-value'}, replicas ${busy} busy`;
 }
 
-/** The short reason of a decision in the log. */
+/** The parts of a long reason, each on a labelled line. */
+export const details = (parts) => parts.map(({ label, text }) => html`<p class="detail"><b>${label}</b> <span>${text}</span></p>`);
+
+/** The short reason of a decision in the log, whose line already shows the change. */
 export function decided({ error, short_reason: brief }) {
   if (error) {
     return error === 'metrics_unavailable' ? 'load not measured, so nothing was changed' : 'no plan, so nothing was changed';
   }
-  return brief;
+  return brief.replace(/^(Scaling|Keeping) [^:]*: /, '');
 }

@@ -23,7 +23,7 @@ public record OptimizeRequest(
    * @param running replicas that run, at least 0
    * @param pending replicas that were asked for and do not run yet, at least 0
    * @param refused whether Nomad starts no replica for the last scale-up
-   * @param reset whether the count fell without an order and is not restored yet
+   * @param reset whether the count fell without a scaling request and is not restored yet
    * @param rollingOut whether a new version or a drain replaces them
    * @param blockedBy what keeps an order from taking effect, and what ends that
    */

@@ -2,6 +2,7 @@ package io.productify.strategy.plan;
 
 import io.productify.control.Follower;
 import io.productify.control.Plan;
+import io.productify.control.Reasons;
 import io.productify.control.Result;
 import java.util.Collections;
 import java.util.List;
@@ -67,7 +68,13 @@ public record Answer(int count, Direction direction, String reason, Map<String, 
     if (count > current) {
       meta.put("pending", count - current);
     }
-    return new Answer(count, Direction.between(current, count), result.reason(), meta);
+    // A later step of a plan, or a correction, has another action than the optimizer's first step.
+    String cause = Reasons.withoutAction(result.reason());
+    String reason =
+        cause.equals(result.reason())
+            ? cause
+            : Reasons.action(current, count, "replica") + ": " + cause;
+    return new Answer(count, Direction.between(current, count), reason, meta);
   }
 
   private Answer from(Plan.Step step) {
@@ -96,7 +103,7 @@ public record Answer(int count, Direction direction, String reason, Map<String, 
             + (origin.engine().isEmpty() ? "" : " from " + origin.engine())
             + (plan.fallback() ? " (the optimizer's fallback)" : "");
     return new Answer(
-        count, direction, place + (origin.reason().isEmpty() ? "" : ": ") + reason, all);
+        count, direction, origin.reason().isEmpty() ? place + reason : reason + "; " + place, all);
   }
 
   /** Returns this answer with {@code more} added to its meta. */

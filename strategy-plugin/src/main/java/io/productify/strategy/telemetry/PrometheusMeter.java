@@ -42,7 +42,7 @@ final class PrometheusMeter implements Meter {
   private final Counter refusedOrders =
       counter("pfy_plugin_orders_refused_total", "Scale-ups for which Nomad started no replica.");
   private final Counter resets =
-      counter("pfy_plugin_count_resets_total", "Falls of a count that no answer ordered.");
+      counter("pfy_plugin_count_resets_total", "Falls of a count that the plugin did not request.");
   private final Counter configurationErrors =
       counter("pfy_plugin_configuration_errors_total", "Refused configurations.", "where");
 

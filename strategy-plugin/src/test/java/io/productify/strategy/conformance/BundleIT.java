@@ -88,7 +88,7 @@ class BundleIT {
       ScalingAction action = agent.run(block(optimizer.url()), 3, 42);
 
       assertThat(action.getCount()).isEqualTo(5);
-      assertThat(action.getReason()).isEqualTo("plan step 1 of 1 from milp: demand is 4.2");
+      assertThat(action.getReason()).isEqualTo("demand is 4.2; plan step 1 of 1 from milp");
     }
   }
 

@@ -350,7 +350,7 @@ class PluginConformanceTest {
       assertThat(none.getDirection()).isEqualTo(ScalingDirection.SCALING_DIRECTION_NONE);
       assertThat(down.getDirection()).isEqualTo(ScalingDirection.SCALING_DIRECTION_DOWN);
       assertThat(List.of(up, none, down)).allMatch(action -> action.getCount() == 5);
-      assertThat(up.getReason()).isEqualTo("plan step 1 of 1 from milp: demand is 4.2");
+      assertThat(up.getReason()).isEqualTo("demand is 4.2; plan step 1 of 1 from milp");
       assertThat(source(up)).isEqualTo("fresh");
       assertThat(source(none)).isEqualTo("cached");
       assertThat(meta(up).get("app").getAsString()).isEqualTo(block.get("metric_app_name"));

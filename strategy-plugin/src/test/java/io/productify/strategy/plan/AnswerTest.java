@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -67,10 +68,20 @@ class AnswerTest {
   }
 
   @Test
+  void beginsWithTheActionOfTheStepInForce() {
+    Plan.Origin origin =
+        new Plan.Origin("milp", "long", "", "", OptionalDouble.empty(), "Keeping 3 replicas: why");
+    Plan plan = new Plan(List.of(3, 5), 15, false, false, Optional.empty(), origin);
+
+    assertThat(answer(WIDE, State.NONE, plan, 3, 15).reason())
+        .isEqualTo("Scaling 3 → 5: why | long; plan step 2 of 2 from milp");
+  }
+
+  @Test
   void saysWhichStepOfWhosePlanAndWhy() {
     Answer answer = answer(WIDE, State.NONE, plan(15, 3, 5, 7), 3, 15);
 
-    assertThat(answer.reason()).isEqualTo("plan step 2 of 3 from milp: demand rises to 4.2");
+    assertThat(answer.reason()).isEqualTo("demand rises to 4.2; plan step 2 of 3 from milp");
     assertThat(answer.count()).isEqualTo(5);
     assertThat(answer.direction()).isEqualTo(Direction.UP);
     assertThat(answer.meta())
@@ -113,10 +124,10 @@ class AnswerTest {
     Answer lowered = answer(new Limits(0, 10), 12, 3);
 
     assertThat(raised.count()).isEqualTo(4);
-    assertThat(raised.reason()).endsWith("; raised to min 4");
+    assertThat(raised.reason()).contains("; raised to min 4; plan step");
     assertThat(raised.meta()).containsEntry("corrected_by", "min").containsEntry("raw_count", 2);
     assertThat(lowered.count()).isEqualTo(10);
-    assertThat(lowered.reason()).endsWith("; lowered to max 10");
+    assertThat(lowered.reason()).contains("; lowered to max 10; plan step");
     assertThat(lowered.meta()).containsEntry("corrected_by", "max").containsEntry("raw_count", 12);
   }
 

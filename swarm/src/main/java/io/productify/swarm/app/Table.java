@@ -1,6 +1,7 @@
 package io.productify.swarm.app;
 
 import io.productify.client.Log;
+import io.productify.control.Reasons;
 import io.productify.swarm.watch.Row;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,9 @@ final class Table {
               cell(row, "response_ms"),
               cell(row, "error_rate"),
               decision(row)));
-      lines.add("  " + Log.plain(row.why()));
+      String why = Log.plain(row.why());
+      lines.add("  " + Reasons.withoutAction(Reasons.brief(why)));
+      Reasons.detailsAfterBrief(why).forEach(detail -> lines.add("    " + detail.line()));
     }
     return String.join("\n", lines);
   }

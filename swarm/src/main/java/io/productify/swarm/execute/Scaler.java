@@ -6,6 +6,7 @@ import io.productify.client.Log;
 import io.productify.client.OptimizerClient;
 import io.productify.client.RetryPause;
 import io.productify.control.Moment;
+import io.productify.control.Reasons;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Service;
@@ -104,7 +105,14 @@ public final class Scaler {
       record(new Change(order, before, before, now), running, Failure.explain(e));
       throw e;
     }
-    log.info(service.name() + ": " + before + " -> " + order.count() + ": " + order.reason());
+    log.info(
+        service.name()
+            + ": "
+            + before
+            + " -> "
+            + order.count()
+            + ": "
+            + Reasons.withoutAction(order.reason()));
     settled = service.withReplicas(order.count());
     open.ifPresent(last -> report(last, running, "the count was changed again"));
     open = Optional.of(new Change(order, before, order.count(), now));

@@ -65,7 +65,7 @@ public record Machines(
             .spec());
     String again =
         unanswered > 0
-            ? "; none has joined after the last order, so look at the events of the stack"
+            ? "; none has joined after the last request, so look at the events of the stack"
             : "";
     recorded(
         "order",
@@ -74,9 +74,9 @@ public record Machines(
           int status = Pool.signal(pool.scaleOut());
           if (status / 100 != 2) {
             throw new Failure(
-                "Heat answered " + status + " to the order of a machine: check scale_out_url");
+                "Heat answered " + status + " to the request for a machine: check scale_out_url");
           }
-          return "a machine is ordered" + again;
+          return "a machine is requested" + again;
         });
   }
 

@@ -150,7 +150,7 @@ class MachinesTest {
     machines.order("default", swarm.state(), swarm.now());
 
     assertThat(server.sent("/out")).hasSize(1);
-    assertThat(server.events()).containsExactly("order: a machine is ordered");
+    assertThat(server.events()).containsExactly("order: a machine is requested");
   }
 
   @Test

@@ -277,7 +277,7 @@ class WatchLoopTest {
     assertThat(loop.rows().get(0).why()).contains("out of sequence");
     swarm.beforeCall = call -> {};
     assertThat(cycle(12)).isEqualTo(12);
-    assertThat(optimizer.lines).last().isEqualTo("shop_web: in order again");
+    assertThat(optimizer.lines).last().isEqualTo("shop_web: recovered");
   }
 
   @Test

@@ -27,7 +27,7 @@ public enum Series {
       counter(
           "response-time-count",
           "pfy_response_time_seconds_count",
-          "Counter of answered requests")),
+          "Counter of completed requests")),
   /** Queue items arriving per second. */
   QUEUE_ARRIVAL_RATE(
       counter(

@@ -19,18 +19,18 @@ record OrderRemarks(PlanRequest request, int count) {
         .or(
             () ->
                 Optional.of(
-                        "no replica starts for this order, as during a deployment or in a full cluster")
+                        "no replica starts for this scale-up, as during a deployment or in a full cluster")
                     .filter(any -> refused));
   }
 
   /** Returns the last parts of a reason. */
   String text() {
     int pending = request.counts().pending();
-    String fate = request.reported().orderRefused() ? "ordered and not running" : "starting";
+    String fate = request.reported().orderRefused() ? "requested and not running" : "starting";
     return (pending == 0 ? "" : "; %d %s %s".formatted(pending, pending == 1 ? "is" : "are", fate))
         + refusal().map("; "::concat).orElse("")
         + (waitsForARollout()
-            ? "; a rollout takes no order, so spare_replicas must keep room for it"
+            ? "; a rollout blocks scaling, so spare_replicas must keep room for it"
             : "");
   }
 

@@ -94,7 +94,7 @@ final class Reason {
 
   /** Explains an answer in observe mode. */
   static String forObserving(int planned, int recommended, String reason) {
-    return "observe mode: would have answered %d; %s%s"
+    return "observe mode: would have set %d; %s%s"
         .formatted(
             planned,
             reason,

@@ -1,8 +1,10 @@
 package io.productify.optimizer.pipeline;
 
+import io.productify.control.Reasons;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.queue.QueueState;
+import io.productify.optimizer.learn.resource.ModelCapacity;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.engine.PlanProblem;
@@ -10,8 +12,6 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.learning.Incident;
 import io.productify.optimizer.plan.learning.RequestNeed;
 import io.productify.optimizer.plan.reason.Figures;
-import io.productify.optimizer.plan.reason.ModelReason;
-import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafePlan.Correction;
@@ -21,8 +21,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * A decision and its one deciding cause, in at most 140 characters and four numbers: {@code 10 to 4
- * pods: 117 requests/s, and a pod has served 31}.
+ * A decision and its one deciding cause, in at most 140 characters and four numbers: {@code Scaling
+ * 10 → 4: the load is 117 requests/s, and a pod has served 31}.
  */
 public final class ShortReason {
 
@@ -109,16 +109,12 @@ public final class ShortReason {
   }
 
   private String change() {
-    String counted = count + " " + replica + (count == 1 ? "" : "s");
     if (decision.mode() == Decision.Mode.OBSERVE) {
-      return count == running
-          ? "would stay at " + counted
-          : "would go from %d to %s".formatted(running, counted);
+      return Reasons.recommendation(running, count, replica);
     }
-    if (decision.request().reported().assist().isPresent()) {
-      return "a minimum of " + counted;
-    }
-    return count == running ? "stays at " + counted : running + " to " + counted;
+    return decision.request().reported().assist().isPresent()
+        ? Reasons.minimum(count, replica)
+        : Reasons.action(running, count, replica);
   }
 
   private Optional<Incident> harm() {
@@ -209,13 +205,14 @@ public final class ShortReason {
             () -> named(Cause.RULE, note(Plan.Note.Kind.NO_CHANGE).orElse("scaling is on hold")));
   }
 
-  /** The rules of an engine begin their note with their name and their verdict. */
+  /** Reactive rules begin with their name and a score, and their next note has the plain cause. */
   private Optional<String> note(Plan.Note.Kind kind) {
     return decision.plan().notes().stream()
         .filter(note -> note.kind() == kind)
-        .map(note -> note.text().replaceFirst("^reactive: [^:]*: (?:[^;]*score[^;]*; )?", ""))
-        .map(text -> text.replaceFirst("^(node share: .*) is \\d+", "$1"))
-        .findFirst();
+        .map(Plan.Note::text)
+        .reduce((first, next) -> first + "; " + next)
+        .map(text -> text.replaceFirst("^reactive: [^:]*: (?:[^;]*score[^;]*; )?", ""))
+        .map(text -> text.replaceFirst("^(node share: .*) is \\d+", "$1"));
   }
 
   /** Returns the floor, the limit or the rule that has set another count than the load needs. */
@@ -296,7 +293,8 @@ public final class ShortReason {
 
   private Named serves(PlanProblem problem) {
     if (decision.model().isPresent()) {
-      return named(Cause.MEASURED, loadNow(), ModelReason.utilization(decision.model().get()));
+      ModelCapacity model = decision.model().get();
+      return busy("GPUs", model.gpu().utilization(), model.gpu().target());
     }
     if (decision.cpu().isPresent()) {
       return named(Cause.CEILING, loadNow(), rounded(decision.cpu().get().ceiling().cores()));
@@ -304,10 +302,11 @@ public final class ShortReason {
     double each = problem.replica().requestsPerSecond();
     Optional<Capacity.Basis> basis = decision.capacity().map(Capacity::basis);
     if (basis.equals(Optional.of(Capacity.Basis.MEASURED))) {
-      return named(
-          Cause.MEASURED,
-          loadNow(),
-          RequestReason.utilization(decision.capacity().orElseThrow()).orElseThrow());
+      Capacity capacity = decision.capacity().orElseThrow();
+      return capacity
+          .resource()
+          .map(fullest -> busy(fullest.name(), fullest.utilization(), capacity.target(fullest)))
+          .orElseThrow();
     }
     if (basis.equals(Optional.of(Capacity.Basis.GUESS))) {
       return named(Cause.GUESSED, loadNow(), rounded(each));
@@ -326,6 +325,14 @@ public final class ShortReason {
                 problem.replica().guessed() ? Cause.GUESSED : Cause.TYPED,
                 loadNow(),
                 rounded(each)));
+  }
+
+  private static Named busy(String resource, double utilization, double target) {
+    return named(
+        Cause.MEASURED,
+        resource + (resource.endsWith("s") ? " are" : " is"),
+        Math.round(100 * utilization),
+        Math.round(100 * target));
   }
 
   /** Formats a rate in whole numbers, and below ten with two digits. */

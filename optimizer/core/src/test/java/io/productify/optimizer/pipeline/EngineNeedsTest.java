@@ -247,9 +247,9 @@ class EngineNeedsTest {
     Engine reactive = new Reactive();
     ask(reactive, 5, 0);
     assertThat(ask(reactive, 5, 300).reason())
-        .startsWith("observe mode: would have answered 3; reactive: -2");
+        .startsWith("observe mode: would have set 3; reactive: -2");
     assertThat(ask(reactive, 5, 301).reason())
-        .startsWith("observe mode: would have answered 3; reactive: -2");
+        .startsWith("observe mode: would have set 3; reactive: -2");
   }
 
   @Test

@@ -72,7 +72,7 @@ public final class MadeDecisions {
         request);
   }
 
-  /** Returns the decision of {@link #ofSteadyLoad} with a promised service level. */
+  /** Returns the decision of {@link #ofSteadyLoad} with an SLO. */
   public static Decision promising(PlanRequest request, SloStatus slo) {
     Decision decision = ofSteadyLoad(request);
     PlanProblem problem = decision.problem().orElseThrow();

@@ -43,7 +43,7 @@ class ObserveModeTest {
     assertThat(observed.desired()).containsExactly(9, 9, 9, 9);
     assertThat(observed.reason())
         .isEqualTo(
-            "observe mode: would have answered 7; "
+            "observe mode: would have set 7; "
                 + served.reason()
                 + "; further steps would lead to 3");
     assertThat(observed.price()).isEqualTo(served.price());
@@ -86,7 +86,7 @@ class ObserveModeTest {
     assertThat(observed.desired()).containsExactly(0, 0, 0, 0);
     assertThat(observed.fallback()).isFalse();
     assertThat(observed.reason())
-        .startsWith("observe mode: would have answered 1; ")
+        .startsWith("observe mode: would have set 1; ")
         .endsWith("out of time; holding 1; further steps would lead to 3");
     assertThat(observed.plan().fallback()).as("inside it is").isTrue();
   }
@@ -111,7 +111,7 @@ class ObserveModeTest {
     assertThat(late.fallback()).isFalse();
     assertThat(late.reason())
         .isEqualTo(
-            "observe mode: would have answered 20; "
+            "observe mode: would have set 20; "
                 + "the metrics stage was late (limit 20 ms), holding 20");
     assertThat(listener.times)
         .as("a stage that never ends is timed all the same")
@@ -126,6 +126,6 @@ class ObserveModeTest {
         answer(Mode.OBSERVE, new ExactEngine(), Pipelines.request(30, ONE_TO_TWENTY, byHold));
     assertThat(observed.desired()).containsExactly(30, 30, 30, 30);
     assertThat(observed.reason())
-        .startsWith("observe mode: would have answered 20; scaling is on hold at 30");
+        .startsWith("observe mode: would have set 20; scaling is on hold at 30");
   }
 }

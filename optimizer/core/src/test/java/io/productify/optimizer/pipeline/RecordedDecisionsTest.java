@@ -108,7 +108,7 @@ class RecordedDecisionsTest {
     assertThat(row.direction()).isEqualTo(Direction.DOWN);
     assertThat(row.answer().orElseThrow().planned()).containsExactly(7, 5, 3, 3);
     assertThat(row.method().mode()).isEqualTo(Mode.OBSERVE);
-    assertThat(row.reason()).startsWith("observe mode: would have answered 7; ");
+    assertThat(row.reason()).startsWith("observe mode: would have set 7; ");
   }
 
   @Test

@@ -128,7 +128,7 @@ class SlowResponsesTest {
     Decision answer = ask(12, 60);
     assertThat(answer.desired()).containsOnly(12);
     assertThat(answer.reason())
-        .contains("answers take 2 ms instead of 100 ms: planned with 100 ms");
+        .contains("responses take 2 ms instead of 100 ms: planned with 100 ms");
     assertThat(notes(answer)).containsExactly(Plan.Note.Kind.RESPONSE_TIME);
     assertThat(lowerBound(answer)).isFalse();
   }

@@ -3,6 +3,7 @@ package io.productify.optimizer.api;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.adapters.json.DecisionBody;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.Series;
@@ -61,6 +62,8 @@ public record ApplicationBody(
     @Nullable String measuredAt,
     String shortReason,
     String reason,
+    @Schema(description = "The parts of the reason, each with a label.")
+        List<DecisionBody.DetailBody> reasonDetails,
     boolean timed,
     boolean observing,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer recommended,
@@ -171,6 +174,7 @@ public record ApplicationBody(
         view.flatMap(told -> told.timeline().measuredAt()).map(Instant::toString).orElse(null),
         state.newest().shortReason(),
         state.newest().reason(),
+        DecisionBody.DetailBody.of(state.newest().reason()),
         state
             .load()
             .flatMap(DecisionSummary::load)

@@ -147,7 +147,7 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
         .forEach(
             parameter ->
                 refuse.accept(
-                    parameter, "has no effect on a queue, whose promise is max_wait: remove it"));
+                    parameter, "has no effect on a queue, whose SLO is max_wait: remove it"));
     return violations;
   }
 

@@ -55,7 +55,7 @@ public record OptimizeRequest(
         @Min(value = 0, message = COUNT)
         @Max(value = 100_000, message = COUNT)
         @Nullable Long currentReplicas,
-    @Schema(description = "Ordered replicas that do not run yet.")
+    @Schema(description = "Requested replicas that do not run yet.")
         @Min(value = 0, message = COUNT)
         @Max(value = 100_000, message = COUNT)
         @Nullable Long pendingReplicas,
@@ -102,7 +102,7 @@ public record OptimizeRequest(
         @Nullable Boolean countReset,
     @Schema(
             description =
-                "Seconds from an order until the next one can take effect. A changed count covers"
+                "Seconds from a scaling request until the next one can take effect. A changed count covers"
                     + " this time. 0 if it is missing.")
         @Min(value = 0, message = INTERVAL)
         @Max(value = 3600, message = INTERVAL)
@@ -111,13 +111,13 @@ public record OptimizeRequest(
         @Nullable Boolean orderRefused,
     @Schema(
             description =
-                "What keeps an order from taking effect, and what ends that. The reason repeats it.")
+                "What keeps a scaling request from taking effect, and what ends that. The reason repeats it.")
         @Size(max = 256, message = LENGTH_256)
         @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
         @Nullable String blockedBy,
     @Schema(
             description =
-                "True while new replicas replace the old ones. Their slowness then buys no replica, and nothing is probed.")
+                "True while new replicas replace the old ones. Their slowness then buys no replica, and no scale-down test runs.")
         @Nullable Boolean rollingOut,
     @Schema(
             description =

@@ -40,7 +40,9 @@ public record OptimizeResponse(
                 "The count that it would run now, without the ramp. Only in observe mode, and if an engine has planned.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable Integer recommended,
-    @Schema(description = "What the load needs. Only in assist mode, and if it is not in doubt.")
+    @Schema(
+            description =
+                "What the load needs. Only in assist mode, and if the load data is complete.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable NeedBody need,
     @Schema(description = "True if the plan of the engine was replaced.") boolean fallback,
@@ -55,7 +57,7 @@ public record OptimizeResponse(
     @Schema(description = "The newest load. Missing if the engine reads none.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable Double requestsPerSecond,
-    @Schema(description = "The promise, and how much of it was kept. Missing without one.")
+    @Schema(description = "The SLO, and how far it was met. Missing without one.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable ServiceLevelBody serviceLevel,
     @Schema(description = "The backlog. Missing unless the load is a queue.")

@@ -26,7 +26,7 @@ final class UnknownReasons {
       List.of("service_level", "forecast_model", "replica", "series")
           .forEach(field -> why.put(field, noLoad));
     } else if (state.load().flatMap(DecisionSummary::slo).isEmpty()) {
-      why.put("service_level", "none is promised: prices decide how much load is served");
+      why.put("service_level", "no SLO is set: prices decide how much load is served");
     }
     if (state.regime() == Regime.UNKNOWN) {
       why.put("regime", "fewer than %d measurements of the load".formatted(ENOUGH));

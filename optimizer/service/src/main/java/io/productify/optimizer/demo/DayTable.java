@@ -26,9 +26,9 @@ final class DayTable {
   void head() {
     terminal.line("");
     terminal.line(
-        "One day of a shop that promises to serve %s %% of its load.".formatted(Day.SERVICE_LEVEL));
+        "One day of a shop whose SLO is %s %% of good requests.".formatted(Day.SERVICE_LEVEL));
     terminal.line(
-        "Nobody has typed what a replica serves. It starts in %d min."
+        "Its capacity is not configured. A replica starts in %d min."
             .formatted(Day.STEP.toMinutes()));
     terminal.line(
         "The reactive rule is the best of %d, chosen in hindsight:"
@@ -102,9 +102,9 @@ final class DayTable {
       terminal.line(
           String.format(
               Locale.ROOT,
-              "With them %.2f %% were good, so the console calls the",
+              "With them %.2f %% were good, so the console shows the",
               Math.floor(100 * reported) / 100));
-      terminal.line("promise broken. Without them:");
+      terminal.line("SLO as missed. Without them:");
     }
     terminal.line(terminal.styled(Style.BOLD, result(ours.name(), ours)));
     terminal.line(result("reactive rule", rule) + against(rule, ours));

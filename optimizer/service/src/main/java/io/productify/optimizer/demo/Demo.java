@@ -31,7 +31,8 @@ public final class Demo extends Tool {
   static final String NAME = "demo";
   static final String STAY = "--stay";
   static final String LLM = "--llm";
-  static final String NO_OUTAGE = "--no-outage";
+  static final String OUTAGE = "--outage";
+  private static final String NO_OUTAGE = "--no-outage";
 
   /** Keys of an installation on this machine that would change the console's address or the day. */
   private static final List<String> UNSET =
@@ -48,7 +49,12 @@ public final class Demo extends Tool {
   @Option(names = STAY, description = "Keep the console running after the day, until Ctrl-C.")
   private boolean stay;
 
-  @Option(names = NO_OUTAGE, description = "Play the day without the failure of its database.")
+  @Option(names = OUTAGE, description = "Let the shop's database fail for 40 minutes of the day.")
+  private boolean outage;
+
+  @Option(
+      names = NO_OUTAGE,
+      description = "Play the day without that failure, which is the default.")
   private boolean noOutage;
 
   @Option(names = LLM, description = "Play a day of LLM servers instead, beside a tuned KEDA.")
@@ -61,16 +67,20 @@ public final class Demo extends Tool {
 
   @Override
   public Integer call() {
-    if (llm && (report || noOutage)) {
+    if (outage && noOutage) {
+      throw new ParameterException(command(), "give either --outage or --no-outage");
+    }
+    String ofTheShop = outage ? OUTAGE : NO_OUTAGE;
+    if (llm && (report || outage || noOutage)) {
       throw new ParameterException(
-          command(), "--llm plays another day, so leave out " + (report ? "--report" : NO_OUTAGE));
+          command(), "--llm plays another day, so leave out " + (report ? "--report" : ofTheShop));
     }
     if (report) {
       if (stay) {
         throw new ParameterException(command(), "--report has no console, so leave out --stay");
       }
-      if (noOutage) {
-        throw new ParameterException(command(), "--report plays no day, so leave out --no-outage");
+      if (outage || noOutage) {
+        throw new ParameterException(command(), "--report plays no day, so leave out " + ofTheShop);
       }
       return command()
           .getParent()
@@ -87,7 +97,7 @@ public final class Demo extends Tool {
         (code, failure) -> System.exit(failure == null ? code : failed(oneLine(failure))),
         NAME,
         stay ? STAY : "",
-        noOutage ? NO_OUTAGE : "",
+        outage ? OUTAGE : "",
         llm ? LLM : "");
     return 0;
   }

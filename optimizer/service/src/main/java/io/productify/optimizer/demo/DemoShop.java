@@ -60,7 +60,7 @@ public final class DemoShop implements Planner.Optimizer, Evidence {
             ? new ModelDay(committer)
             : new ShopDay(
                 ZoneOffset.of(config.timezone().orElseThrow()),
-                !flags.contains(Demo.NO_OUTAGE),
+                flags.contains(Demo.OUTAGE),
                 committer);
     story.installation().record(recorder);
   }

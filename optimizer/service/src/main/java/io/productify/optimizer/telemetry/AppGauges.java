@@ -263,7 +263,7 @@ final class AppGauges {
             .register(meters));
     entry.meters.add(
         requests("pfy_load_requests", entry, SloStatus::loadRequests)
-            .description("requests that came, for an application with a promised service level")
+            .description("requests that came, for an application with an SLO")
             .tags(tags)
             .register(meters));
     entry.meters.add(

@@ -22,7 +22,8 @@ enum DecisionGauge {
   PLANNED_REPLICAS(
       "the planned count for now, also in observe mode", decision -> decision.plan().desired()[0]),
   REFUSED_REPLICAS(
-      "replicas that are needed, and whose order has no effect", Decision::refusedReplicas),
+      "replicas that are needed, and that the orchestrator does not start",
+      Decision::refusedReplicas),
   OBSERVED_REQUESTS_PER_SECOND(
       "the newest measured request rate", load(view -> view.collected().load().latest())),
   FORECAST_REQUESTS_PER_SECOND(

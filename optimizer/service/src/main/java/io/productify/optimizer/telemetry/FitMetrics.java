@@ -72,7 +72,7 @@ class FitMetrics implements FitListener {
 
   @Override
   public void failed(RuntimeException cause) {
-    LOG.error("a forecast failed; persistence answers", cause);
+    LOG.error("a forecast failed, so the load is assumed to stay as it is", cause);
   }
 
   @Override

@@ -11,9 +11,10 @@ import java.util.function.ToDoubleFunction;
  */
 enum PromiseGauge {
   SERVICE_LEVEL_RATIO(
-      "share of the requests that must be served, as promised", slo -> slo.serviceLevel() / 100),
+      "share of the requests that must be served, which is the SLO",
+      slo -> slo.serviceLevel() / 100),
   SERVED_RATIO(
-      "share of the requests that was served in the days of the promise; estimated while pfy_lost_ratio is NaN",
+      "share of the requests that was served in the window of the SLO; estimated while pfy_lost_ratio is NaN",
       slo -> slo.served() / 100),
   LOST_RATIO(
       "share of the requests that was bad for lack of replicas; NaN unless requests are counted",

@@ -51,7 +51,7 @@ class ObserveModeHttpTest {
     assertThat(answer.getList("desired", Integer.class)).containsExactly(40, 40, 40);
     assertThat(answer.getBoolean("fallback")).isFalse();
     assertThat(answer.getString("reason"))
-        .startsWith("observe mode: would have answered 36; ")
+        .startsWith("observe mode: would have set 36; ")
         .contains("requests/s each");
     assertThat(answer.getList("explanation.plan.planned", Integer.class))
         .containsExactly(36, 32, 28);

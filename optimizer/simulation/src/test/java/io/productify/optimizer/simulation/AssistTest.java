@@ -78,7 +78,7 @@ class AssistTest {
     Timeline held = shop.play("90m");
 
     double highestRate = 40.0 / Collections.min(held.counts());
-    assertThat(held.reasons()).anyMatch(reason -> reason.contains("to probe"));
+    assertThat(held.reasons()).anyMatch(reason -> reason.contains("to test whether"));
     assertThat(held.lastDecision().capacity().orElseThrow().basis())
         .isEqualTo(Capacity.Basis.LOWER_BOUND);
     assertThat(held.capacity()).isLessThan(2 * highestRate);

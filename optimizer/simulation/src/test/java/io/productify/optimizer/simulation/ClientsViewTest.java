@@ -212,7 +212,7 @@ class ClientsViewTest {
                 .play("1m")
                 .lastDecision()
                 .reason()
-                .contains("the history has not told"))
+                .contains("the history does not show"))
         .isEqualTo(said);
   }
 

@@ -98,7 +98,7 @@ class CpuBesideRequestsTest {
     assertThat(export.lost()).isLessThan(nightly.apply(false).play("175m").lost() / 5);
     assertThat(export.reasons())
         .anyMatch(reason -> reason.contains("requests took more CPU at this time on earlier days"));
-    assertThat(export.lastDecision().reason()).contains("times the usual CPU");
+    assertThat(export.lastDecision().reason()).contains("times its baseline CPU");
     assertThat(after.capacity()).isGreaterThanOrEqualTo(0.95 * before);
   }
 
@@ -134,8 +134,8 @@ class CpuBesideRequestsTest {
     Timeline slower = run.play("20m", RELEASE.of(0.6).lasting("30m"));
     Timeline quiet = run.play("30m", SURGE.of(0.15).lasting("1h"));
 
-    assertThat(slower.lastDecision().reason()).contains("times the usual CPU");
-    assertThat(quiet.lastDecision().reason()).doesNotContain("times the usual CPU");
+    assertThat(slower.lastDecision().reason()).contains("times its baseline CPU");
+    assertThat(quiet.lastDecision().reason()).doesNotContain("times its baseline CPU");
   }
 
   /** Its own metrics show neither the queue nor the requests that fail in it. */

@@ -60,7 +60,7 @@ class CpuLoadTest {
         .contains("cores now", "replicas of 2.00 cores", "at most 80 % (max_cpu_utilization")
         .contains("of the work below the ceiling in 89 min (estimated)")
         .doesNotContain("requests", "good");
-    assertThat(after.reasons()).noneMatch(reason -> reason.contains("probe"));
+    assertThat(after.reasons()).noneMatch(reason -> reason.contains("test"));
     assertThat(after.slo().measured()).isEmpty();
   }
 

@@ -72,7 +72,7 @@ class InsideCountersTest {
   @Test
   void theSettingAllowsProbes() {
     assertThat(on(14).policy(Parameter.SEES_OVERLOAD, true).start().play("20m").reasons())
-        .anyMatch(reason -> reason.contains("to probe whether"));
+        .anyMatch(reason -> reason.contains("to test whether"));
   }
 
   @Test

@@ -46,7 +46,7 @@ class MeasuredPromiseTest {
         .anyMatch(reason -> reason.contains("% of the requests fail: trying whether"));
     assertThat(outage.lastCount()).isCloseTo(before, within(1));
     assertThat(outage.lastDecision().reason())
-        .contains("the promise is out of our hands")
+        .contains("scaling cannot restore the SLO")
         .doesNotContain("estimated");
     assertThat(outage.slo().measured().orElseThrow().lost()).isLessThan(0.01);
     assertThat(outage.slo().served()).isCloseTo(75, within(1.0));

@@ -128,7 +128,7 @@ class MeasuredUtilizationTest {
 
     assertThat(guessed.lastDecision().reason()).contains("(a guess").doesNotContain("learned");
     assertThat(measured.lastDecision().reason()).contains("(measured: CPU ");
-    assertThat(ShortReason.of(measured.lastDecision())).contains("% busy, target");
+    assertThat(ShortReason.of(measured.lastDecision())).contains("% busy, and the target is");
   }
 
   @Test

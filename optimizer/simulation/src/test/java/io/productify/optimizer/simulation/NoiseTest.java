@@ -113,7 +113,7 @@ class NoiseTest {
 
     assertThat(first.reasons())
         .as("%s", first)
-        .anyMatch(reason -> reason.contains("a probe has shown"));
+        .anyMatch(reason -> reason.contains("a scale-down test has shown"));
     assertThat(first.counts()).as("%s", first).isSortedAccordingTo(Comparator.reverseOrder());
   }
 

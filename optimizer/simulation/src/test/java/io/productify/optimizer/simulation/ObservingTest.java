@@ -84,7 +84,7 @@ class ObservingTest {
     Timeline observed = beside(hpa(), shop).play("2h");
     Timeline served = shop.play("1h");
 
-    assertThat(observed.reasons()).noneMatch(reason -> reason.contains("to probe"));
+    assertThat(observed.reasons()).noneMatch(reason -> reason.contains("to test whether"));
     assertThat(observed.lastDecision().parameters().startupDelaySteps() * 15).isBetween(120, 150);
     assertThat(served.good()).as("%s", served).isGreaterThan(99.9);
     assertThat(served.lastCount()).isLessThan(observed.lastCount());

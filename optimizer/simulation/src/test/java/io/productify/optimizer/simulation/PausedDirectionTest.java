@@ -63,7 +63,7 @@ class PausedDirectionTest {
     assertThat(paused.counts()).as("%s", paused).isSortedAccordingTo(Comparator.reverseOrder());
     assertThat(paused.lastCount()).isLessThan(paused.counts().get(0));
     assertThat(ShortReason.of(paused.lastDecision()))
-        .matches("stays at \\d+ replicas: .* requests .*\\. Scale-up is paused until .*");
+        .matches("Keeping \\d+ replicas: .* requests .*\\. Scale-up is paused until .*");
 
     run.play("10m");
 

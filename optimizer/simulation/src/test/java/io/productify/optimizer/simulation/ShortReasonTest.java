@@ -52,7 +52,8 @@ class ShortReasonTest {
             text ->
                 text.length() <= 140
                     && Pattern.compile("\\d[\\d.]*").matcher(text).results().count() <= 4)
-        .allMatch(text -> text.matches("(stays at|\\d+ to) \\d+ replicas?: [^;]+"));
+        .noneMatch(text -> text.contains("score"))
+        .allMatch(text -> text.matches("(Keeping \\d+ replicas?|Scaling \\d+ → \\d+): [^;]+"));
   }
 
   @Test
@@ -70,12 +71,13 @@ class ShortReasonTest {
         .anyMatch(
             text ->
                 text.matches(
-                    ".*: \\d+ requests/s, and a replica (has served|is estimated to serve|serves) \\d+"))
+                    ".*: the load is \\d+ requests/s, and a replica (has served|is estimated to serve|serves) \\d+"))
         .anyMatch(
             text ->
-                text.matches(".*: \\d+ % of the requests fail, so more are tried. No action yet"))
+                text.matches(
+                    ".*: \\d+ % of the requests fail, so more replicas are being tried. No action yet"))
         .anyMatch(
-            text -> text.matches(".* 20 replicas: .*\\d.*, and that is the maximum. Raise it"));
+            text -> text.matches(".* 20( replicas)?: .*\\d.*, and that is the maximum. Raise it"));
   }
 
   @Test

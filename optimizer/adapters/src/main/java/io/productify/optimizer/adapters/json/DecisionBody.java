@@ -3,6 +3,7 @@ package io.productify.optimizer.adapters.json;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.control.Reasons;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ErrorCode;
 import io.productify.optimizer.pipeline.ShadowPlan;
@@ -50,6 +51,8 @@ public record DecisionBody(
     @Schema(enumeration = {"up", "down", "none"}) String direction,
     String shortReason,
     String reason,
+    @Schema(description = "The parts of the reason, each with a label.")
+        List<DetailBody> reasonDetails,
     @Nullable String error,
     @Nullable String blockedBy,
     @Nullable Double score,
@@ -79,6 +82,20 @@ public record DecisionBody(
 
   /** The scaling check that sent the request. */
   public record CheckBody(String name, String source) {}
+
+  /**
+   * A part of a reason.
+   *
+   * @param label what it is about, such as {@code Load} or {@code SLO}
+   */
+  public record DetailBody(String label, String text) {
+
+    public static List<DetailBody> of(String reason) {
+      return Reasons.details(reason).stream()
+          .map(detail -> new DetailBody(detail.label(), detail.text()))
+          .toList();
+    }
+  }
 
   /**
    * Replicas and their limits.
@@ -226,6 +243,7 @@ public record DecisionBody(
         decision.direction().label(),
         decision.shortReason(),
         decision.reason(),
+        DetailBody.of(decision.reason()),
         decision.error().map(ErrorCode::label).orElse(null),
         decision.triggers().blockedBy().orElse(null),
         Nullables.orNull(decision.triggers().score()),

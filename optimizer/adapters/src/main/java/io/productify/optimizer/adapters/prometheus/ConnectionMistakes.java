@@ -64,7 +64,7 @@ record ConnectionMistakes(Endpoint endpoint) {
 
   private String unauthorized(int status, String body, @Nullable String challenge) {
     if (body.contains("no org id")) {
-      return "The store asks for a tenant (status %d): set %s".formatted(status, TENANT);
+      return "Prometheus asks for a tenant (status %d): set %s".formatted(status, TENANT);
     }
     String sent = endpoint.access().get().headers().getOrDefault("Authorization", "");
     if (sent.isEmpty()) {

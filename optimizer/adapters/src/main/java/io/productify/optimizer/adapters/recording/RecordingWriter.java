@@ -84,10 +84,10 @@ public record RecordingWriter(
     frames.read(newest.target(), until, segments::add);
     List<String> remarks = new ArrayList<>();
     segments.tooNew.ifPresent(
-        why -> remarks.add("a part of the store is left out, because it " + why));
+        why -> remarks.add("a part of the database is left out, because it " + why));
     if (segments.count == 0 && segments.tooNew.isEmpty()) {
       remarks.add(
-          "the store has no inputs of its decisions until then, so none can be replayed: see optimizer.recording.applications and optimizer.recording.max-megabytes");
+          "the database has no inputs of its decisions until then, so none can be replayed: see optimizer.recording.applications and optimizer.recording.max-megabytes");
     }
     TimeGrid minutes = TimeGrid.endingAt(until, 60, (int) WEEK.toMinutes());
     ScalingTarget target =

@@ -1,4 +1,4 @@
-/** Records the inputs of decisions, and plays them again without Prometheus or the store. */
+/** Records the inputs of decisions, and plays them again without Prometheus or the database. */
 @NullMarked
 package io.productify.optimizer.adapters.recording;
 

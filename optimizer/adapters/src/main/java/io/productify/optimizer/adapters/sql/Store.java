@@ -119,7 +119,7 @@ final class Store implements AutoCloseable {
       return 0;
     }
     if (!accepts(List.of(), facts)) {
-      LOG.warn("decision log: the store refuses the last known values, which are dropped");
+      LOG.warn("decision log: the database refuses the last known values, which are dropped");
     }
     int refused = 0;
     for (DecisionTable.Row row : rows) {

@@ -39,7 +39,7 @@ public final class WriterStatus {
     /** Too many rows waited already. */
     QUEUE_FULL("the queue is full"),
     /** The store never accepts this row. */
-    REFUSED("the store refuses them"),
+    REFUSED("the database refuses them"),
     /** The service stopped while the store was down. */
     SHUTDOWN("the service stops before everything is written");
 
@@ -104,7 +104,7 @@ public final class WriterStatus {
         && evicted.merge(kind, (long) rows, Long::sum) == rows
         && kind == Eviction.OLDEST) {
       LOG.warn(
-          "decision log: the store is too small for optimizer.decisions.retention-days, so its oldest changes are deleted; enlarge its volume or optimizer.decisions.max-megabytes");
+          "decision log: the database is too small for optimizer.decisions.retention-days, so its oldest changes are deleted; enlarge its volume, or raise optimizer.decisions.max-megabytes if it is set");
     }
   }
 
@@ -140,7 +140,7 @@ public final class WriterStatus {
     if (!outageLogged) {
       outageLogged = true;
       LOG.warnf(
-          "decision log: the store is down, rows wait (%d at most) and planning continues: %s",
+          "decision log: the database is down, rows wait (%d at most) and planning continues: %s",
           queue, error.getMessage());
     }
     long pause = pauseMillis;
@@ -154,7 +154,7 @@ public final class WriterStatus {
     pauseMillis = FIRST_PAUSE_MILLIS;
     if (outageLogged) {
       outageLogged = false;
-      LOG.infof("decision log: the store is back; %d rows wait", waiting);
+      LOG.infof("decision log: the database is back; %d rows wait", waiting);
     }
   }
 

@@ -71,8 +71,8 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
       return new Need(
           queue.maxWorkers(),
           queue.inVain()
-              ? "more workers did not help, so the promise is out of our hands"
-              : "no more until these show what they finish");
+              ? "more workers did not help, so scaling cannot restore the SLO"
+              : "no more until the throughput of these is measured");
     }
     if (wanted > enough) {
       return new Need(
@@ -103,7 +103,7 @@ public record QueuePlan(QueueState queue, Timing timing, int running, int pendin
         ? new Need(0, "no item for 15 minutes")
         : new Need(
             1,
-            "one stays in an idle queue, because a new one takes %d s to be ordered and to start"
+            "one stays in an idle queue, because a new one takes %d s from the first item until it runs"
                 .formatted(timing.reactionSeconds()));
   }
 

@@ -92,13 +92,13 @@ public record Endings(
     }
     List<String> all = new ArrayList<>();
     if (refused.isEmpty()) {
-      all.add("refused requests (429) count as answered");
+      all.add("refused requests (429) count as successful");
     }
     if (abandoned.isEmpty() && arrivals.inProgress().isEmpty()) {
-      all.add("requests whose client gave up count as answered");
+      all.add("requests whose client gave up count as successful");
     }
     if (withoutWork.isEmpty()) {
-      all.add("answers without work, such as a scanner's 404s, count as load");
+      all.add("responses without work, such as a scanner's 404s, count as load");
     }
     all.addAll(remarks);
     return List.copyOf(all);

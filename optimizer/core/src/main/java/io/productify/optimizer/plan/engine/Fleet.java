@@ -6,7 +6,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
  * The current replicas, and how much their number may change.
  *
  * @param running replicas running now, at least 0; may lie outside the limits
- * @param pending replicas ordered and not running yet, at least 0
+ * @param pending replicas requested and not running yet, at least 0
  * @param limits allowed counts
  * @param ramp largest change in one step
  */

@@ -491,7 +491,7 @@ final class RequestLearning {
             any ->
                 Plan.Note.noRelief(
                     symptoms.of(seen)
-                        + ", and more replicas did not help: the promise is out of our hands"));
+                        + ", and more replicas did not help: scaling cannot restore the SLO"));
   }
 
   private List<String> sentences() {
@@ -499,11 +499,11 @@ final class RequestLearning {
         Stream.of(
                 Optional.of(learner.limited()).filter(rate -> rate > 0).map(Symptoms::limiter),
                 Optional.of(
-                        "a canary serves a part of the requests, which stay load and teach no capacity")
+                        "a canary serves a part of the requests, which count as load and not for the capacity")
                     .filter(any -> isShared()),
                 missingBound(),
                 Optional.of(
-                        "the history has not told a capacity: it needs an hour of load with the counts of replicas")
+                        "the history does not show a capacity: it needs an hour of load with the counts of replicas")
                     .filter(any -> read.recalls && read.earlier.isEmpty()))
             .flatMap(Optional::stream);
     return Stream.of(ofRequests, resources.sentences(), resources.unusedSettings())

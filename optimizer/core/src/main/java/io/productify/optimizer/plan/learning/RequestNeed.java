@@ -35,7 +35,7 @@ public record RequestNeed(
     implements Need {
 
   /** The beginning of the grounds of a headroom that a probe has lowered. */
-  public static final String PROBING = "lowered to probe";
+  public static final String PROBING = "lowered to test";
 
   /** A headroom up to this multiple of the recent peak is no sign of a rise. */
   private static final double USUAL_HEADROOM = 1.25;
@@ -123,7 +123,7 @@ public record RequestNeed(
         },
         hasRoom
             ? "the expected load, because no request waits"
-            : "a probe has shown that they are enough");
+            : "a scale-down test has shown that they are enough");
   }
 
   @Override

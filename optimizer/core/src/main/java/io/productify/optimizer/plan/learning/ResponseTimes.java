@@ -37,7 +37,7 @@ public record ResponseTimes(
 
   /** Compares the response time with its baseline, for an operator. */
   String comparison() {
-    return "answers take %s instead of %s".formatted(millis(seconds), millis(baselineSeconds));
+    return "responses take %s instead of %s".formatted(millis(seconds), millis(baselineSeconds));
   }
 
   static String millis(double seconds) {

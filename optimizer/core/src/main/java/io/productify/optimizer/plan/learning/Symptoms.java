@@ -36,7 +36,7 @@ record Symptoms(Objective objective, ResponseTimes times) {
             () ->
                 outcomes
                     .filter(this::isLate)
-                    .map(read -> percent(read.slowShare()) + " of the answers exceed latency_ms"))
+                    .map(read -> percent(read.slowShare()) + " of the responses exceed latency_ms"))
         .or(() -> outcomes.filter(this::isDegraded).map(read -> times.comparison()))
         .orElse("replicas seemed short");
   }
@@ -45,7 +45,7 @@ record Symptoms(Objective objective, ResponseTimes times) {
   String before(Sample harm) {
     return harm.failedShare() > objective.allowed()
         ? percent(harm.failedShare()) + " of the requests failed"
-        : "answers took %s instead of %s"
+        : "responses took %s instead of %s"
             .formatted(
                 ResponseTimes.millis(harm.responseSeconds()),
                 ResponseTimes.millis(times.baselineSeconds()));

@@ -93,7 +93,7 @@ public final class CpuReason {
     return "a warm replica uses %s %s".formatted(Figures.plain(cores), unit)
         + (request > 0 ? " (%d %%)".formatted(Math.round(100 * cores / request)) : "")
         + (work > 1
-            ? ", and a request takes %s times the usual CPU".formatted(Figures.plain(work))
+            ? ", and a request takes %s times its baseline CPU".formatted(Figures.plain(work))
             : "");
   }
 }

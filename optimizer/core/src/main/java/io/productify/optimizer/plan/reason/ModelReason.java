@@ -38,7 +38,7 @@ public final class ModelReason {
             .orElse("");
   }
 
-  public static String utilization(ModelCapacity capacity) {
+  private static String utilization(ModelCapacity capacity) {
     return "GPUs %d %% busy, target %d %%"
         .formatted(
             Math.round(100 * capacity.gpu().utilization()),

@@ -160,7 +160,7 @@ public final class RequestReason {
   /**
    * Says how full the resource is that limits a replica: {@code threads 74 % busy, target 85 %}.
    */
-  public static Optional<String> utilization(Capacity capacity) {
+  private static Optional<String> utilization(Capacity capacity) {
     return capacity
         .resource()
         .map(

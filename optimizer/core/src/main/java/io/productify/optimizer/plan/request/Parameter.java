@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * explanation all use this table.
  */
 public enum Parameter {
-  /** Share of the requests that must be served, percent; 0 for no promise. */
+  /** Share of the requests that must be served, percent; 0 for no SLO. */
   SERVICE_LEVEL(zeroOr(1, 99.999).inPercent(), 0.0),
   /** Days over which the served share is measured. */
   SERVICE_LEVEL_WINDOW_DAYS(whole(1, 30).in(DAYS), 7),
@@ -51,7 +51,7 @@ public enum Parameter {
    * Maximum number of replicas removed in one step; by default a tenth of the count, at least 2.
    */
   MAX_SCALE_DOWN(whole(0, 10_000), 2),
-  /** Time until a replica ordered now serves load; learned where errors are counted. */
+  /** Time from a scale-up until its replicas serve load; learned where errors are counted. */
   STARTUP_DELAY(whole(0, 120).stepsOr(Duration.ofMinutes(30)), 1),
   /** Replicas that are kept on top of the plan: a count, or a percentage of it; none by default. */
   SPARE_REPLICAS(whole(0, 10_000).orPercentage(), null),
@@ -111,14 +111,17 @@ public enum Parameter {
   /** False leaves out the CPU of the replicas beside counted requests; by default it is read. */
   CPU_WITNESS(flag(), null),
 
-  /** False keeps the typed capacity, also where requests are counted; by default it is learned. */
+  /**
+   * False keeps the configured capacity, also where requests are counted; by default it is learned.
+   */
   LEARN_CAPACITY(flag(), null),
   /**
    * Whether the counter of the load sees an overload, as a proxy does; by default its source tells.
    */
   SEES_OVERLOAD(flag(), null),
   /**
-   * Whether refusals such as 429 come from full replicas, or never do; by default a trial tells.
+   * Whether refusals such as 429 come from full replicas, or never do; by default a scale-up test
+   * finds out.
    */
   REFUSALS_ARE_OVERLOAD(flag(), null),
   /**

@@ -8,75 +8,78 @@ import java.util.List;
  */
 public enum Cause {
   SERVED(
-      "%s, and a replica has served %s",
+      "the load is %s, and a replica has served %s",
       "",
-      "The count follows the load. That rate is proven: these replicas have served it well.",
+      "The count follows the load. These replicas have been seen to serve that rate well.",
       "117 requests/s",
       "31"),
   ESTIMATED(
-      "%s, and a replica is estimated to serve %s",
+      "the load is %s, and a replica is estimated to serve %s",
       "",
       "No replica has served that rate yet. It follows from the response time, or from the room at a lower rate.",
       "117 requests/s",
       "40"),
   GUESSED(
-      "%s, and a replica is guessed to serve %s",
+      "the load is %s, and a replica is guessed to serve %s",
       "",
       "Nothing has been measured yet, or only the size of a replica is known. If this stays, [set the capacity](../how-to/set-the-capacity.md).",
       "117 requests/s",
       "40"),
   MEASURED(
-      "%s, and %s",
+      "%s %s %% busy, and the target is %s %%",
       "",
       "The capacity follows from the [utilization](capacity.md#measured-utilization) of the resource that fills first.",
-      "117 requests/s",
-      "threads 74 % busy, target 85 %"),
+      "threads are",
+      "93",
+      "85"),
   TYPED(
-      "%s, and a replica serves %s",
-      "", "The capacity is typed, or a backlog has shown it.", "117 requests/s", "40"),
+      "the load is %s, and a replica serves %s",
+      "", "The capacity is configured, or a backlog has shown it.", "117 requests/s", "40"),
   CEILING(
-      "%s, and a replica may use %s",
+      "the load is %s, and a replica may use %s",
       "",
       "The load is [CPU](../how-to/scale-by-cpu.md), and that is its ceiling.",
       "12 cores",
       "1.6"),
   LOAD(
-      "%s",
+      "the load is %s",
       "", "Requests have no weight in the demand, so other work sets the count.", "117 requests/s"),
   HEADROOM(
-      "%s now, and room is kept for %s",
+      "the load is %s, and the forecast with headroom is %s",
       "",
       "The forecast or the [headroom](service-level.md) needs them. A lower `service_level` keeps less.",
       "117 requests/s",
       "160"),
   BACKLOG(
-      "%s, and a backlog of %s",
+      "the load is %s, and the backlog is %s",
       "", "These items will be done within `max_wait`.", "93 items/s", "1873"),
   MINIMUM(
       "that is the minimum, and the load needs %s", "", "A lower `min` would save replicas.", "1"),
   STEP_DOWN(
       "one step on the way to the %s that the load needs",
-      "", "The ramp removes only a few at a time.", "4"),
+      "", "`max_scale_down` limits how many replicas one step removes.", "4"),
   PROBE(
-      "a probe tries whether so few are enough",
+      "a scale-down test checks whether these are enough",
       "",
-      "A [probe](capacity.md#probes-try-fewer-replicas) is undone if requests suffer. None exceeds a typed `requests_per_second_per_replica`."),
+      "A [scale-down test](capacity.md#scale-down-tests) is undone if requests fail or slow down. To end it at once, [pause scale-downs](../how-to/pause-scaling.md) and raise the minimum. No test exceeds a configured `requests_per_second_per_replica`."),
   PROVEN_RATE(
       "%s would need only %s, but fewer are not known to be enough",
       "",
-      "The count falls as far as served rates allow. Further steps need probes, which observe mode does not have.",
+      "The count falls only as far as the rates that replicas have already served allow. Further steps need scale-down tests, which observe mode does not have.",
       "117 requests/s",
       "3"),
   RECENT_WORK(
-      "the work of the last minutes needed them",
+      "the load of the last minutes needed these replicas",
       "",
-      "The counter [sees no overload](inside-counters.md), so the count follows a fall late."),
+      "The counter [cannot show an overload](inside-counters.md), so the count follows a fall late."),
   UNMEASURED(
-      "their utilization has to be measured again first",
+      "no replica is removed until the utilization is measured again",
       "",
       "A resource was full, or its series are missing. No count falls until it is [measured](capacity.md#measured-utilization) again, for at most 15 minutes."),
   ABOVE_THE_CEILING(
-      "fewer would exceed the ceiling now", "", "The CPU is forecast to fall, and has not yet."),
+      "fewer replicas would exceed the CPU ceiling now",
+      "",
+      "The CPU is forecast to fall, and has not yet."),
   EXPENSIVE_HOUR(
       "requests took more CPU at this time on earlier days",
       "",
@@ -108,19 +111,19 @@ public enum Cause {
       "No action is needed",
       "No count falls on the first day, unless you set `max_cpu_utilization`."),
   TRIAL(
-      "%s, so more are tried",
+      "%s, so more replicas are being tried",
       "No action yet",
-      "The replicas of a [trial](capacity.md#trials-try-more-replicas) go within minutes if they do not help.",
-      "answers take 340 ms instead of 67 ms"),
+      "This is a [scale-up test](capacity.md#scale-up-tests), which slow responses start too. Its replicas are removed within minutes if they do not help.",
+      "20 % of the requests fail"),
   CATCHING_UP(
       "%s, and these work off the backlog",
       "No action yet",
       "The workers stay until the [queue](../how-to/queue-workers.md) has caught up.",
       "the oldest of 5755 items waits 95 s"),
   NO_RELIEF(
-      "%s, and more did not help",
+      "%s, and more replicas did not help",
       "Look for a bug or a failing dependency",
-      "Replicas were added, and the harm went on.",
+      "Replicas were added, and the errors or slow responses went on.",
       "20 % of the requests fail"),
   CONTENTION(
       "more replicas lowered the throughput",
@@ -146,7 +149,7 @@ public enum Cause {
   NOT_SCALED(
       "%s, and this mode adds none",
       "Check your own autoscaler",
-      "In observe and assist mode, your autoscaler has to answer an incident.",
+      "In observe and assist mode, your autoscaler has to react to an incident.",
       "5 % of the requests fail"),
   ROLLBACK(
       "requests failed, and this count last served well",
@@ -162,7 +165,7 @@ public enum Cause {
       "The count stays above the one at which [a replica died](safety-rules.md#replicas-that-die). On Nomad, a restart by a `template` counts too."),
   MAXIMUM(
       "that is the maximum, and the load needs %s",
-      "Raise it", "Requests may not suffer yet, but the headroom is gone.", "14"),
+      "Raise it", "Requests may not fail yet, but the headroom is gone.", "14"),
   STEP_UP(
       "the ramp or the budget allows no more, and the load needs %s",
       "No action unless it lasts",
@@ -171,17 +174,17 @@ public enum Cause {
   BLOCKED(
       "%s",
       "Check the orchestrator",
-      "It [does not carry the order out](../how-to/runbook.md#productifyscaleuprefused).",
-      "no replica starts for this order, as during a deployment or in a full cluster"),
+      "The orchestrator [does not carry out the scale-up](../how-to/runbook.md#productifyscaleuprefused).",
+      "no replica starts for this scale-up, as during a deployment or in a full cluster"),
   VANISHED_LOAD(
       "%s",
-      "Check the way to the service",
+      "Check that traffic reaches the service",
       "The usual count [stays](safety-rules.md#floors) for `vanished_load_hold`.",
       "the load vanished at 14:03 and may come back at once"),
   DOUBT(
       "%s",
       "No action unless it lasts ten minutes",
-      "No count falls while the load is [in doubt](../how-to/runbook.md#productifyloadindoubt). After a start it reads `the history is not read yet` or `the models are not fitted yet`.",
+      "No count falls while the load data is [incomplete](../how-to/runbook.md#productifyloadindoubt). If it lasts, check which replicas Prometheus does not scrape. After a start it reads `the history is not read yet` or `the models are not fitted yet`.",
       "4 of 7 replicas are measured"),
   LATE(
       "the plan was late",

@@ -30,7 +30,7 @@ public record Floor(int replicas, Correction.Kind kind, Cause cause, String reas
         replicas,
         Correction.Kind.SLOW_ANSWERS,
         Cause.TRIAL,
-        "requests suffer, and a trial needs them");
+        "testing whether more replicas reduce errors or latency");
   }
 
   public static Floor ofARollout(int replicas) {

@@ -53,7 +53,7 @@ final class OrderGuard {
       return safe;
     }
     String reason =
-        "%d instead of %d, to last until the next order can take effect"
+        "%d instead of %d, to last until the next change can take effect"
             .formatted(desired[first], safe.desired()[first]);
     return safe.corrected(desired, new Correction(Correction.Kind.NEXT_ORDER, reason));
   }

@@ -52,7 +52,7 @@ class OrderGuardTest {
         .containsExactly(
             new Correction(
                 Correction.Kind.NEXT_ORDER,
-                "9 instead of 4, to last until the next order can take effect"));
+                "9 instead of 4, to last until the next change can take effect"));
   }
 
   @Test

@@ -27,7 +27,7 @@ class ConditionTest {
         Stream.generate(shop::step)
             .limit(120)
             .flatMap(step -> step.decision().stream())
-            .filter(decision -> decision.reason().contains("to probe whether"))
+            .filter(decision -> decision.reason().contains("to test whether"))
             .filter(ConditionTest::exceedsItsCapacity)
             .toList();
 

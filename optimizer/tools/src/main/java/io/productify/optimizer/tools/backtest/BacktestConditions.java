@@ -213,13 +213,13 @@ final class BacktestConditions {
     Service checked = setup(60, Long.MAX_VALUE).service();
     require(
         !checked.isCounted() || !carried,
-        "--carried needs ideal replicas whose capacity is typed, without releases and failures");
+        "--carried needs ideal replicas whose capacity is configured, without releases and failures");
     require(
         !checked.learned()
             || !serviceLevels.isEmpty()
             || Stream.of(engines, parameters, file)
                 .anyMatch(set -> set.toString().contains(Parameter.SERVICE_LEVEL.key())),
-        "--learn-capacity needs a promise to learn for: add --service-level 99.9");
+        "--learn-capacity needs an SLO to learn for: add --service-level 99.9");
     return contenders;
   }
 

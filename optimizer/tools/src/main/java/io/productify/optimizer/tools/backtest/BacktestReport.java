@@ -121,7 +121,7 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
 
   private static String trials(Row row, PlayedTrace played) {
     int trials = row.planning().orElseThrow().trials().size();
-    return "  trials: %d with %s, which is %s a day\n"
+    return "  scale-up tests: %d with %s, which is %s a day\n"
         .formatted(
             trials,
             row.name(),

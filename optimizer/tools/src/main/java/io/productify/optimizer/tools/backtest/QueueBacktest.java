@@ -38,7 +38,7 @@ record QueueBacktest(List<QueueReplay.Result> queues) {
 
   private static String table(QueueReplay.Result result) {
     TextTable table = new TextTable(2);
-    table.row("scaling", "thresholds", "items in time", "promise", "replica-hours", "peak backlog");
+    table.row("scaling", "thresholds", "items in time", "SLO", "replica-hours", "peak backlog");
     Stream.concat(Stream.of(result.optimizer()), result.rules().stream())
         .forEach(
             row ->

@@ -67,7 +67,7 @@ public final class Calibrate extends Tool {
       converter = TypedDuration.Millis.class,
       paramLabel = "MS",
       description =
-          "Estimate the capacity as the highest rate at which 95 %% of the answers take at most this time.")
+          "Estimate the capacity as the highest rate at which 95 %% of the responses take at most this time.")
   private @Nullable Double latencyMs;
 
   @Option(names = "--json", description = "Print JSON.")

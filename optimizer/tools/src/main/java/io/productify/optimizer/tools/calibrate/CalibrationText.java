@@ -85,7 +85,7 @@ record CalibrationText(CalibrationReport report) {
         load.knee().isPresent()
             ? String.format(
                 Locale.ROOT,
-                ", below the %.0f %% at which answers are slow",
+                ", below the %.0f %% at which responses are slow",
                 100 * load.knee().getAsDouble())
             : "";
     return line(
@@ -118,9 +118,9 @@ record CalibrationText(CalibrationReport report) {
             .orElse(
                 missingBound.isPresent()
                     ? "not known"
-                    : "not enough: answers were so fast for less than an hour; raise --latency-ms, or check --group and --task");
+                    : "not enough: responses were so fast for less than an hour; raise --latency-ms, or check --group and --task");
     return line(
-        "requests/s of a replica with 95 %% of the answers within %s ms: %s%s",
+        "requests/s of a replica with 95 %% of the responses within %s ms: %s%s",
         four(millis), capacity, missingBound.map("; "::concat).orElse(""));
   }
 

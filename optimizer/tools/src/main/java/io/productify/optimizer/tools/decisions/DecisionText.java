@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.decisions;
 
+import io.productify.control.Reasons;
 import io.productify.optimizer.adapters.json.DecisionBody;
 import io.productify.optimizer.adapters.json.DecisionsResponse;
 import io.productify.optimizer.adapters.json.ServiceLevelBody;
@@ -43,7 +44,7 @@ final class DecisionText {
           counts(each),
           Excerpt.line(each.engine().name()),
           Excerpt.line(each.decisionId()),
-          Excerpt.line(shortReason(each)));
+          Excerpt.line(Reasons.withoutAction(shortReason(each))));
     }
     return found.next() == null
         ? table.toString()
@@ -71,7 +72,8 @@ final class DecisionText {
     lines.line("check", "%s (%s)".formatted(decision.check().name(), decision.check().source()));
     lines.counts(decision.counts());
     lines.line("in short", shortReason(decision));
-    lines.line("reason", decision.reason());
+    Reasons.details(decision.reason())
+        .forEach(detail -> lines.line("  " + detail.label(), detail.text()));
     lines.line("error", decision.error());
     lines.engine(decision.engine());
     lines.answer(decision.answer(), decision.direction());
@@ -129,11 +131,11 @@ final class DecisionText {
 
   private void answer(DecisionBody.@Nullable AnswerBody answer, String direction) {
     if (answer == null) {
-      line("answer", "none");
+      line("response", "none");
       return;
     }
     String fallback = answer.fallback() ? ", a fallback" : "";
-    line("answer", "%d (%s)%s".formatted(answer.desired(), direction, fallback));
+    line("response", "%d (%s)%s".formatted(answer.desired(), direction, fallback));
     line("planned", "%s, one each %d s".formatted(listed(answer.planned()), answer.stepSeconds()));
     line("whole plan", answer.plan().isEmpty() ? "none" : listed(answer.plan()));
     line("bound by", answer.limits().isEmpty() ? "nothing" : String.join(", ", answer.limits()));
@@ -156,13 +158,13 @@ final class DecisionText {
   private void promise(@Nullable ServiceLevelBody promise) {
     Double left = promise == null ? null : promise.errorBudgetLeft();
     if (promise != null && (left == null || promise.served() == null)) {
-      line("promise", promise.promised() + " %; the served share is not known");
+      line("SLO", promise.promised() + " %; the served share is not known");
     } else if (promise != null && left != null) {
       line(
-          "promise",
+          "SLO",
           String.format(
               Locale.ROOT,
-              "%.3f %% served (%s; promised %s %% over %d days), %.0f %% of the error budget left%s",
+              "%.3f %% served (%s; the SLO is %s %% over %d days), %.0f %% of the error budget left%s",
               promise.served(),
               promise.measured() ? "measured" : "estimated",
               promise.promised(),

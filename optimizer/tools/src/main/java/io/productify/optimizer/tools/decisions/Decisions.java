@@ -57,7 +57,7 @@ public final class Decisions extends Tool {
 
   @Option(
       names = "--zone",
-      description = "Time zone of times typed and shown, for example Europe/Berlin.")
+      description = "Time zone of the times that you give and see, for example Europe/Berlin.")
   private String zone = "UTC";
 
   @Option(names = "--json", description = "Print JSON, as GET /decisions answers.")

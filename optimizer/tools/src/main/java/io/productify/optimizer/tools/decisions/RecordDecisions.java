@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
     header = "Writes one file that replays the decisions of an application.",
     description = {
       "Writes the newest decisions with all their inputs, and the last week from Prometheus. The file holds no credentials. Play it with decisions replay, or with backtest.",
-      "Exit code: 0; 1 if the application is unknown or the store cannot be read, 2 if an option is wrong."
+      "Exit code: 0; 1 if the application is unknown or the database cannot be read, 2 if an option is wrong."
     })
 public final class RecordDecisions extends Tool {
   private static final int QUERIES_PER_SECOND = 10;
@@ -129,7 +129,7 @@ public final class RecordDecisions extends Tool {
     require(
         url == null
             || (prometheus == null && !command().getParseResult().hasMatchedOption("--store")),
-        "the optimizer at --url reads its own store and Prometheus, so leave out --store and --prometheus");
+        "the optimizer at --url reads its own database and Prometheus, so leave out --store and --prometheus");
     Instant now = clock.instant();
     Instant until = to == null ? now : new TypedTime(now, ZoneOffset.UTC).moment("--to", to);
     require(!until.isAfter(now), "--to must not be in the future, was " + until);

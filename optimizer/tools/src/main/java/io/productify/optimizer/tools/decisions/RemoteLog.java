@@ -83,7 +83,7 @@ final class RemoteLog {
       if (answer.statusCode() == 503 && path.startsWith("/recording")) {
         throw new LogUnavailableException(
             url
-                + " is still making a recording, or cannot read its store: try again in a minute, or leave out --url on its machine",
+                + " is still making a recording, or cannot read its database: try again in a minute, or leave out --url on its machine",
             null);
       }
       if (answer.statusCode() != 200) {

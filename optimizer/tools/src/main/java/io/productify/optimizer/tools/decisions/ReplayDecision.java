@@ -36,8 +36,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "replay",
     description = {
-      "Plans the decisions of a recording again, without Prometheus or the store, and compares them.",
-      "Given an id, it plans that decision from its inputs in the store, or else from the load that Prometheus has of its time.",
+      "Plans the decisions of a recording again, without Prometheus or the database, and compares them.",
+      "Given an id, it plans that decision from its inputs in the database, or else from the load that Prometheus has of its time.",
       "Exit code: 0 for the same plan; 1 for another one, or if there is nothing to plan from; 2 if"
           + " an option is wrong."
     })

@@ -265,7 +265,7 @@ record Diagnosis(
                 State.NOTE,
                 subject,
                 target.identity().job().isEmpty()
-                    ? "not tied to this load, because no job is named. For CPU as a witness and the reactive rules, set job and group"
+                    ? "not tied to this load, because no job is named. For CPU as a secondary metric and the reactive rules, set job and group"
                     : "none of this job: check namespace, group and job, which is its name and not its ID, and set publish_allocation_metrics in Nomad"));
   }
 }

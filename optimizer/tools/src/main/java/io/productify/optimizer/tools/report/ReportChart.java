@@ -43,7 +43,7 @@ record ReportChart(Chart chart, ZoneId zone) {
             .collect(Collectors.joining());
     return """
         <figure><figcaption>Replicas <i class="ran"></i>that ran <i class="planned"></i>as planned \
-        <i class="needed"></i>needed at the proven rate%s</figcaption>\
+        <i class="needed"></i>needed at the observed capacity%s</figcaption>\
         <svg role="img" aria-label="Replicas that ran, and as planned">%s%s<svg viewBox="0 0 %s %s" preserveAspectRatio="none">\
         <path class="lost" d="%s"/><path class="needed" d="%s"/><path class="ran" d="%s"/><path class="planned" d="%s"/></svg></svg></figure>"""
         .formatted(

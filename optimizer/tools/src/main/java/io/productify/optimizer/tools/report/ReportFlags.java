@@ -71,7 +71,7 @@ final class ReportFlags {
       names = "--service-level",
       paramLabel = "PERCENT",
       description =
-          "The promise of the replay; default: the highest of 99.9, 99.95 and 99.99 that a service has reached, or 99.9.")
+          "The SLO of the replay; default: the highest of 99.9, 99.95 and 99.99 that a service has reached, or 99.9.")
   private @Nullable Double serviceLevel;
 
   @Option(

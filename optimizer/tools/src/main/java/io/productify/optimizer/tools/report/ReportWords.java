@@ -340,7 +340,7 @@ record ReportWords(FleetReport report) {
     return report.services().stream().anyMatch(each -> inside(each).isPresent())
         ? List.of(
             hours,
-            "* This share is %s, which see no waiting, refusals or clients that leave. Such a service gets no probes."
+            "* This share is %s, which see no waiting, refusals or clients that leave. Such a service gets no scale-down tests."
                 .formatted(Sight.INSIDE))
         : List.of(hours);
   }
@@ -397,7 +397,7 @@ record ReportWords(FleetReport report) {
           .formatted(percent(past.lostPercent()), why);
     }
     return (past.goodPercent() < planned.serviceLevel()
-            ? "Only %s of its requests were good, which breaks a promise of %s %%. "
+            ? "Only %s of its requests were good, which misses an SLO of %s %%. "
                 .formatted(good(past.goodPercent()), planned.serviceLevel())
             : "")
         + (why.isEmpty() ? "" : "Today " + why + ". ");
@@ -426,7 +426,8 @@ record ReportWords(FleetReport report) {
         .ifPresent(
             one ->
                 facts.put(
-                    "Probes", "none, because this load cannot see an overload. " + one.advice()));
+                    "Scale-down tests",
+                    "none, because this load cannot see an overload. " + one.advice()));
     Optional.ofNullable(service.planned())
         .ifPresent(planned -> facts.put("Likely saving", likelySaving(service, planned)));
     if (past.slowdown() > 1) {

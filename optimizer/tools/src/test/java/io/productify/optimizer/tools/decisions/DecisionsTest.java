@@ -135,6 +135,7 @@ class DecisionsTest {
     JsonNode json = new ObjectMapper().readTree(decisions("--json").out());
     assertThat(json.at("/decisions")).hasSize(5);
     assertThat(json.at("/decisions/4/decision_id").asText()).isEqualTo(Decisions.id(1));
+    assertThat(json.at("/decisions/4/reason_details/1/label").asText()).isEqualTo("Capacity");
     assertThat(json.at("/decisions/4/answer/desired").asInt()).isEqualTo(5);
     assertThat(json.at("/decisions/4/shadows/0/engine").asText()).isEqualTo("proportional");
     assertThat(json.at("/decisions/4/service_level/error_budget_left").asDouble()).isEqualTo(0.4);
@@ -148,16 +149,17 @@ class DecisionsTest {
     assertThat(outcome.code()).isZero();
     assertThat(outcome.out())
         .contains(
-            "reason       250 requests/s now",
+            "  Load       250 requests/s now, rise to 310 by 14:05 (upper 330)",
+            "  Capacity   5 replicas, 81.0 requests/s each",
             "replicas     3 running, 1 starting, 1 to 20 allowed, 4 asked for before",
             "engine       milp by canary, mode serve, parameters 0123456789abcdef",
-            "answer       5 (up)",
+            "response     5 (up)",
             "planned      5 5, one each 15 s",
             "bound by     max, ramp_up",
             "blocked by   cooldown",
             "load, rps    250.3 measured, 260.5 expected, 310.1 upper band",
             "demand       15.50, one replica serves 5.000",
-            "promise      99.940 % served (estimated; promised 99.9 % over 7 days), 40 % of the error budget"
+            "SLO          99.940 % served (estimated; the SLO is 99.9 % over 7 days), 40 % of the error budget"
                 + " left, still learning",
             "stages, ms   metrics 12.1, forecast 0.5, solve 4.3",
             "shadow       proportional: 6 6 (planned, 0.3 ms)");

@@ -309,8 +309,9 @@ class RealDoctorTest {
         .contains(
             "counted inside the replicas",
             "cannot see waiting, refusals or clients that leave",
-            "no probes",
+            "no scale-down tests",
             "sees_overload to true");
-    assertThat(doctor("traefik:shop@nomad").out()).doesNotContain("no probes", "better load");
+    assertThat(doctor("traefik:shop@nomad").out())
+        .doesNotContain("no scale-down tests", "better load");
   }
 }

@@ -48,8 +48,8 @@ public interface OptimizerConfig {
   String engine();
 
   /**
-   * {@code serve} answers with the plan; {@code observe} answers with the current count and records
-   * the plan.
+   * {@code serve} responds with the plan; {@code observe} responds with the current count and
+   * records the plan.
    */
   @WithDefault("serve")
   String mode();
@@ -115,7 +115,7 @@ public interface OptimizerConfig {
   @WithDefault("30000")
   int prometheusBackgroundTimeoutMs();
 
-  /** Seconds by which the newest load is read earlier, for a store whose samples come late. */
+  /** Seconds by which the newest load is read earlier, for a Prometheus whose samples come late. */
   @WithDefault("0")
   int prometheusQueryOffsetSeconds();
 
@@ -533,8 +533,9 @@ public interface OptimizerConfig {
     int stateRetentionDays();
 
     /**
-     * <a href="reference/decision-log.md#size-limit">Largest size</a> of the store. An SQLite file
-     * never takes more than 90 % of the room on its volume; PostgreSQL has no limit without this.
+     * <a href="reference/decision-log.md#size-limit">Largest size</a> of the database. An SQLite
+     * file never takes more than 90 % of the room on its volume; PostgreSQL has no limit without
+     * this.
      */
     OptionalInt maxMegabytes();
 
@@ -547,7 +548,7 @@ public interface OptimizerConfig {
   interface RecordingKeys {
 
     /**
-     * Room in the store for the inputs of decisions, which a <a
+     * Room in the database for the inputs of decisions, which a <a
      * href="how-to/report-a-fault.md">recording</a> replays. The oldest go first; 0 keeps none.
      */
     @WithDefault("200")

@@ -150,7 +150,7 @@ public enum Trigger {
       case THROTTLE -> "the CPU limit slows the replicas";
       case CONNECTIONS -> "many connections are open";
       case REQUEST_RATE -> "many requests come";
-      case RESPONSE_TIME -> "answers are slow";
+      case RESPONSE_TIME -> "responses are slow";
       case PENDING_STUCK -> "replicas wait for a node";
     };
   }

@@ -98,9 +98,9 @@ final class ReplicaLoadEstimate {
   private Estimate<ReplicaLoad> constant(List<LoadLevel> healthy) {
     String seen =
         healthy.isEmpty()
-            ? "no level of utilization has %d steady stretches with a usual response time"
+            ? "no level of utilization has %d steady stretches with a normal response time"
                 .formatted(LoadLevel.LEAST_STRETCHES)
-            : "utilization was %s in all steady stretches of a usual response time"
+            : "utilization was %s in all steady stretches with a normal response time"
                 .formatted(range(healthy));
     return Estimate.notEnough(
         "%s, and a line needs %d levels over %.0f points"

@@ -19,12 +19,12 @@ public record CountedInside(String proxy, String advice) {
     String proxy = found.map(each -> each.load().text()).orElse("");
     if (found.filter(choice::hasAllTraffic).isPresent()) {
       return new CountedInside(
-          proxy, "The load %s would allow probes, which may save more.".formatted(proxy));
+          proxy, "The load %s would allow scale-down tests, which may save more.".formatted(proxy));
     }
     String byProxy =
         found.isEmpty()
-            ? "The load of a proxy would allow probes, which may save more."
-            : "If all requests passed %s, that load would allow probes, which may save more."
+            ? "The load of a proxy would allow scale-down tests, which may save more."
+            : "If all requests passed %s, that load would allow scale-down tests, which may save more."
                 .formatted(proxy);
     // Without a counter of errors the setting allows no probes either.
     String bySetting =
