@@ -50,7 +50,8 @@ public record Follower(
 
   /**
    * Returns the state after a look at the workload. The optimizer should hear at once of a count
-   * that others have changed, and of a refused order.
+   * that others have changed, and of a refused order. It is also asked before a kept plan removes
+   * replicas, because the load may have risen since, or a part of its metrics may be lost.
    */
   public State observe(State state, Workload workload, Moment now) {
     if (platform.orders().isEmpty()) {
@@ -74,7 +75,8 @@ public record Follower(
     boolean news =
         (next.orderRefused() && !state.orderRefused())
             || (resetFrom(next, workload).isPresent() && resetFrom(state, workload).isEmpty());
-    return news ? next.outdated() : next;
+    boolean scalesDown = follow(next, workload, "", now).count() < workload.current();
+    return news || scalesDown ? next.outdated() : next;
   }
 
   /**

@@ -234,7 +234,8 @@ class PredictiveStrategyTest {
     sent.get(1).complete(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
 
     assertThat(answer.join().count()).isEqualTo(restored);
-    assertThat(answer.join().reason().contains("without an order")).isEqualTo(restored > 2);
+    assertThat(answer.join().reason().contains("without a scaling request"))
+        .isEqualTo(restored > 2);
   }
 
   @Test
@@ -247,7 +248,7 @@ class PredictiveStrategyTest {
     sent.get(1).complete(new Planned(plan(60, 6)));
 
     assertThat(requests.get(1).replicas()).isEqualTo(new Replicas(3, 3, true, false));
-    assertThat(answer.join().reason()).contains("Nomad starts no replica for this order");
+    assertThat(answer.join().reason()).contains("Nomad starts no replica for this scale-up");
   }
 
   @Test
@@ -362,13 +363,14 @@ class PredictiveStrategyTest {
                     new Plan.Origin(
                         "milp", "demand is 4.2", "01J", "steady", OptionalDouble.of(0.5), ""))));
     answers.add(evaluate(steady, 20, samples(42)));
+    sent.get(1).complete(sent.get(0).join());
     now.addAndGet(TimeUnit.SECONDS.toNanos(15));
     answers.add(evaluate(steady, 0, samples(42)));
-    sent.get(1).complete(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
+    sent.get(2).complete(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
     answers.add(evaluate(steady, 3, samples()));
     nomadShows(3, 3, Optional.empty());
     answers.add(evaluate(steady, 3, samples(42)));
-    sent.get(2).complete(new Planned(plan(15, 3)));
+    sent.get(3).complete(new Planned(plan(15, 3)));
 
     Set<String> keys = new TreeSet<>();
     for (CompletableFuture<Answer> answer : answers) {
