@@ -72,6 +72,9 @@ class ModelServersTest {
   @Test
   void aBacklogWithoutFreeGpusOrdersWhatTheLoadNeedsAndNoMore() {
     Run run = chat(1).start();
+    // An earlier scale-up, so that the time of a start is known.
+    run.play("15m");
+    run.play("15m", Fault.SURGE.of(1.2).lasting("15m"));
     run.play("1h");
 
     Timeline full = run.play("1h", Fault.FULL_CLUSTER.lasting("1h"), Fault.SURGE.of(2));
@@ -82,6 +85,28 @@ class ModelServersTest {
         .isBetween(2 * FULL_REPLICAS, 4 * FULL_REPLICAS);
     assertThat(full.changes()).as("%s", full).isLessThanOrEqualTo(6);
     assertThat(later.lastCount()).as("%s", later).isGreaterThan(2 * FULL_REPLICAS);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void theFirstRiseIsOnTimeAlthoughNoStartHasBeenMeasured(long seed) {
+    double low = 2 * new ModelProfile().throughput();
+    Run run =
+        chat(seed)
+            .load(
+                second ->
+                    low
+                        * (1
+                            + Math.min(
+                                2, Math.max(0, Math.floorMod(second, 86_400) - 7200) / 1200.0)))
+            .history("3d")
+            .startup(1200)
+            .start();
+    run.play("1h");
+
+    Timeline rise = run.play("3h");
+
+    assertThat(rise.good()).as("%s", rise).isGreaterThan(99);
   }
 
   @ParameterizedTest

@@ -33,15 +33,21 @@ public record Headroom(
   }
 
   public Headroom atMost(IntToDoubleFunction most, String why) {
+    return changed(step -> Math.min(requestsPerSecond[step], most.applyAsDouble(step)), why);
+  }
+
+  /** Returns this headroom with at least some requests per second in each step. */
+  public Headroom atLeast(IntToDoubleFunction least, String why) {
+    return changed(step -> Math.max(requestsPerSecond[step], least.applyAsDouble(step)), why);
+  }
+
+  private Headroom changed(IntToDoubleFunction load, String why) {
+    double[] loads = IntStream.range(0, requestsPerSecond.length).mapToDouble(load).toArray();
     return new Headroom(
-        IntStream.range(0, requestsPerSecond.length)
-            .mapToDouble(step -> Math.min(requestsPerSecond[step], most.applyAsDouble(step)))
-            .toArray(),
+        loads,
         slo,
         IntStream.range(0, grounds.size())
-            .mapToObj(
-                step ->
-                    requestsPerSecond[step] > most.applyAsDouble(step) ? why : grounds.get(step))
+            .mapToObj(step -> loads[step] == requestsPerSecond[step] ? grounds.get(step) : why)
             .toList(),
         budgetRemark,
         unservedByDay,

@@ -45,9 +45,13 @@ record ModelNeed(
     return fleet.withAtLeastOne();
   }
 
+  /**
+   * In its first days an application may have a headroom rule that only follows the newest load. A
+   * model server starts too slowly to catch up with a rise that way.
+   */
   @Override
   public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
-    return headroom;
+    return headroom.atLeast(forecast::median, "the forecast");
   }
 
   @Override

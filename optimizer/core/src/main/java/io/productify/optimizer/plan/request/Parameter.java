@@ -51,7 +51,10 @@ public enum Parameter {
    * Maximum number of replicas removed in one step; by default a tenth of the count, at least 2.
    */
   MAX_SCALE_DOWN(whole(0, 10_000), 2),
-  /** Time from a scale-up until its replicas serve load; learned where errors are counted. */
+  /**
+   * Time from a scale-up until its replicas serve load; learned where errors are counted, and until
+   * then 30 minutes for model servers.
+   */
   STARTUP_DELAY(whole(0, 120).stepsOr(Duration.ofMinutes(30)), 1),
   /** Replicas that are kept on top of the plan: a count, or a percentage of it; none by default. */
   SPARE_REPLICAS(whole(0, 10_000).orPercentage(), null),

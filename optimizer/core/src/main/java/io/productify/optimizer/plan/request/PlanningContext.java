@@ -56,22 +56,19 @@ public record PlanningContext(
 
   /** Returns this context with a learned startup time, unless the policy gives one. */
   public PlanningContext withLearnedStartup(int seconds) {
-    int step = horizon.stepSeconds();
-    PlanningParameters learned = parameters.withLearnedStartup(Horizon.ceilDivide(seconds, step));
-    return new PlanningContext(
-        request,
-        stamp,
-        engine,
-        route,
-        learned,
-        Horizon.of(request.options().cacheSeconds(), step, learned),
-        timer);
+    return withStartupOf(
+        parameters.withLearnedStartup(Horizon.ceilDivide(seconds, horizon.stepSeconds())));
   }
 
-  /** Returns this context with the SLO of model servers, whose limit is some seconds by default. */
+  /** Returns this context with other parameters, and the horizon that their startup time needs. */
+  private PlanningContext withStartupOf(PlanningParameters other) {
+    Horizon needed = Horizon.of(request.options().cacheSeconds(), horizon.stepSeconds(), other);
+    return new PlanningContext(request, stamp, engine, route, other, needed, timer);
+  }
+
+  /** Returns this context with the defaults of model servers, whose SLO has a limit in seconds. */
   public PlanningContext forFirstTokens(double seconds) {
-    return new PlanningContext(
-        request, stamp, engine, route, parameters.forFirstTokens(seconds), horizon, timer);
+    return withStartupOf(parameters.forFirstTokens(seconds).inStepsOf(horizon.stepSeconds()));
   }
 
   public PlanningContext asObserved() {

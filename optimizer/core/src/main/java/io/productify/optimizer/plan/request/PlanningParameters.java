@@ -46,6 +46,13 @@ public final class PlanningParameters {
 
   private static final int LONGEST_STARTUP_STEPS = 120;
 
+  /**
+   * Until a start of a model server has been measured, the longest one is assumed. That costs some
+   * minutes of the first new replicas, whereas a start that is assumed too short misses a whole
+   * rise.
+   */
+  private static final Duration MODEL_STARTUP = Duration.ofMinutes(30);
+
   /** The largest ramp that can be typed. */
   private static final int NO_RAMP = 10_000;
 
@@ -135,6 +142,9 @@ public final class PlanningParameters {
     timed.values.put(
         Parameter.LATENCY_MS,
         requested(Parameter.LATENCY_MS).orElse(new InForce(1000 * seconds, Origin.DEFAULT)));
+    if (isDefault(Parameter.STARTUP_DELAY)) {
+      timed.put(Parameter.STARTUP_DELAY, MODEL_STARTUP, Origin.DEFAULT);
+    }
     return timed;
   }
 
