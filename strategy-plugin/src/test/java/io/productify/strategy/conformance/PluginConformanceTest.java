@@ -353,8 +353,9 @@ class PluginConformanceTest {
       assertThat(up.getReason()).isEqualTo("demand is 4.2; plan step 1 of 1 from milp");
       assertThat(source(up)).isEqualTo("fresh");
       assertThat(source(none)).isEqualTo("cached");
+      assertThat(source(down)).isEqualTo("fresh");
       assertThat(meta(up).get("app").getAsString()).isEqualTo(block.get("metric_app_name"));
-      assertThat(optimizer.requests()).hasSize(1);
+      assertThat(optimizer.requests()).hasSize(2);
       assertThat(optimizer.requests().get(0).json().getAsJsonObject("overrides").get("sla_hard"))
           .hasToString("1E+6");
     }
