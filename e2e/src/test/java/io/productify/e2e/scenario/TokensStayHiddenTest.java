@@ -82,7 +82,7 @@ class TokensStayHiddenTest {
         agent.awaitLine(loud, sign);
       }
       ScaleCall raised = stage.awaitCount(planned, count -> count == 5);
-      assertThat(raised.message()).contains("from Bearer ***: Bearer ***");
+      assertThat(raised.message()).contains("Bearer ***; plan step 1 of 1 from Bearer ***");
       assertThat(raised.meta().path("engine").asText()).isEqualTo("Bearer ***");
       stage.awaitCount(filed, count -> count == 5);
 
