@@ -50,8 +50,7 @@ public record Follower(
 
   /**
    * Returns the state after a look at the workload. The optimizer should hear at once of a count
-   * that others have changed, and of a refused order. It is also asked before a kept plan removes
-   * replicas, because the load may have risen since, or a part of its metrics may be lost.
+   * that others have changed, and of a refused order.
    */
   public State observe(State state, Workload workload, Moment now) {
     if (platform.orders().isEmpty()) {
@@ -75,8 +74,7 @@ public record Follower(
     boolean news =
         (next.orderRefused() && !state.orderRefused())
             || (resetFrom(next, workload).isPresent() && resetFrom(state, workload).isEmpty());
-    boolean scalesDown = follow(next, workload, "", now).count() < workload.current();
-    return news || scalesDown ? next.outdated() : next;
+    return news ? next.outdated() : next;
   }
 
   /**

@@ -145,7 +145,12 @@ final class PredictiveStrategy {
   }
 
   private State observe(CheckIdentity identity, Follower follower, Workload workload, Moment now) {
-    State before = states.update(identity, past -> follower.observe(past, workload, now));
+    State before =
+        states.update(
+            identity,
+            past ->
+                outdatedIfItScalesDown(
+                    follower.observe(past, workload, now), follower, workload, now));
     State after = states.of(identity);
     if (after.orderRefused() && !before.orderRefused()) {
       log.orderRefused(identity, workload.running());
@@ -156,6 +161,16 @@ final class PredictiveStrategy {
           .ifPresent(from -> log.countReset(identity, from, workload.running()));
     }
     return after;
+  }
+
+  /**
+   * A kept plan may be older than a rise of the load, or than the loss of a part of its metrics.
+   * The policy's other checks then see too little load as well, and no longer hold the count.
+   */
+  private static State outdatedIfItScalesDown(
+      State state, Follower follower, Workload workload, Moment now) {
+    boolean scalesDown = follower.follow(state, workload, "", now).count() < workload.current();
+    return scalesDown ? state.outdated() : state;
   }
 
   private <T> CompletableFuture<T> within(Duration deadline, CompletableFuture<T> result, T late) {

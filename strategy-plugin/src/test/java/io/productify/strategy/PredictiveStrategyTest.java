@@ -53,6 +53,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PredictiveStrategyTest {
 
@@ -342,6 +343,25 @@ class PredictiveStrategyTest {
     assertThat(requests.get(1).replicas()).isEqualTo(new Replicas(2, 0, false, true));
     assertThat(answer.join().count()).isEqualTo(8);
     assertThat(answer.join().meta()).containsEntry("source", "cached");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void asksAgainBeforeAKeptPlanRemovesReplicas(boolean responds) throws Exception {
+    var unused = evaluate(BLOCK, 4, samples(42));
+    sent.get(0).complete(new Planned(plan(15, 4, 3, 3)));
+    now.addAndGet(TimeUnit.SECONDS.toNanos(10));
+    assertThat(evaluate(BLOCK, 4, samples(42)).join().meta()).containsEntry("source", "cached");
+    now.addAndGet(TimeUnit.SECONDS.toNanos(5));
+
+    CompletableFuture<Answer> answer = evaluate(BLOCK, 4, samples(42));
+    sent.get(1)
+        .complete(
+            responds
+                ? new Planned(plan(15, 4))
+                : new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
+
+    assertThat(answer.join().count()).isEqualTo(responds ? 4 : 3);
   }
 
   @Test

@@ -95,13 +95,9 @@ class ScaleUpCasesTest {
   void theSpareReplicasOfATestGoInOneStepUnlessTheRampIsSet(boolean rampIsSet) {
     Scenario scenario = Load.POOL.scenario().load(second -> 120);
     Run run = (rampIsSet ? scenario.policy(Parameter.MAX_SCALE_DOWN, 2) : scenario).start();
-    // The surge begins with a new plan, so the pool is full before the next one.
     run.play("15m");
-    run.play("15s");
 
     Timeline surge = run.play("15m", Fault.SURGE.of(1.5));
-
-    assertThat(surge.reasons()).anyMatch(reason -> reason.contains("trying whether"));
 
     List<Integer> counts = surge.counts();
     int largestFall =

@@ -234,6 +234,6 @@ class RecordingTest {
 
     assertThat(backtest.err())
         .contains("--learn-capacity --max 20 --replica pool --service-level 99.9");
-    assertThat(backtest.out()).contains("trials: %d with exact".formatted(trials));
+    assertThat(backtest.out()).contains("scale-up tests: %d with exact".formatted(trials));
   }
 }
