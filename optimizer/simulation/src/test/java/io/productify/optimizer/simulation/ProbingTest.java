@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** 100 requests/s need seven or eight replicas, and 20 run at first. */
 class ProbingTest {
 
-  private static final String PROBE = "to probe whether";
+  private static final String PROBE = "to test whether";
 
   private final ServiceProfile service = new ServiceProfile();
   private final Scenario scenario = new Scenario().service(service).earlierCount(20);
