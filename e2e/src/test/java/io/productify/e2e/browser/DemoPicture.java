@@ -37,7 +37,7 @@ class DemoPicture {
       // The night ends: the load is still low, and the plan goes ahead of it.
       demo.awaitLine(0, "^fixed count");
       browser.open(console.group(1), 1280, 915);
-      browser.awaitText("#headline", "expected");
+      browser.awaitText("#headline", "the load is");
       browser.find("#range-24").click();
 
       Path picture = parts.home().resolve("docs/images/console.png");
