@@ -379,6 +379,7 @@ vllm:
       histogram: vllm:time_to_first_token_seconds
       model:
         prompt_tokens: vllm:prompt_tokens_by_source_total{source="local_compute"}
+        cached_tokens: vllm:prompt_tokens_by_source_total{source="local_cache_hit"}
         generated_tokens: vllm:generation_tokens_total
         token_time: vllm:inter_token_latency_seconds
         waiting: vllm:num_requests_waiting
@@ -400,6 +401,7 @@ sglang:
       histogram: sglang:time_to_first_token_seconds{is_streaming!~"[Ff]alse"}
       model:
         prompt_tokens: sglang:realtime_tokens_total{mode="prefill_compute",tp_rank=~"0|",pp_rank=~"0|",priority=""}
+        cached_tokens: sglang:realtime_tokens_total{mode="prefill_cache",tp_rank=~"0|",pp_rank=~"0|",priority=""}
         generated_tokens: sglang:realtime_tokens_total{mode="decode",tp_rank=~"0|",pp_rank=~"0|",priority=""}
         token_time: sglang:inter_token_latency_seconds
         waiting: sglang:num_queue_reqs{tp_rank=~"0|",pp_rank=~"0|",priority=""}

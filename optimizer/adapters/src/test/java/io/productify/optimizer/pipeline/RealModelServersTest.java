@@ -65,9 +65,13 @@ class RealModelServersTest {
     for (int i = 0; i < REPLICAS; i++) {
       vllm(series, "model_name=chat,engine=0,instance=i" + i, 0);
       vllm(series, "model_name=full,engine=0,instance=i" + i, 1);
+      vllm(series, "model_name=grown,engine=0,instance=i" + i, 0);
+      vllm(series, "model_name=queued,engine=0,instance=i" + i, 0);
       sglang(series, "model_name=chat,instance=i" + i);
       firstTokens(series, "vllm", "model_name=bare,instance=i" + i, "2.5");
     }
+    series.without(secondsAgo -> secondsAgo > 720);
+    vllm(series, "model_name=grown,engine=0,instance=new", 0);
     series.to(prometheus);
     vertx = Vertx.vertx();
   }
@@ -89,16 +93,19 @@ class RealModelServersTest {
   }
 
   private static void vllm(RemoteWrite series, String labels, double rejected) {
+    int hits = labels.endsWith("instance=new") ? 0 : 7000;
     firstTokens(series, "vllm", labels, "2.5");
     series
         .counter(
-            "vllm:prompt_tokens_by_source_total{source=local_compute,%s}".formatted(labels), 2000)
+            "vllm:prompt_tokens_by_source_total{source=local_compute,%s}".formatted(labels),
+            9000 - hits)
         .counter(
-            "vllm:prompt_tokens_by_source_total{source=local_cache_hit,%s}".formatted(labels), 7000)
+            "vllm:prompt_tokens_by_source_total{source=local_cache_hit,%s}".formatted(labels), hits)
         .counter("vllm:generation_tokens_total{%s}".formatted(labels), 500)
         .counter("vllm:admission_rejections_total{%s}".formatted(labels), rejected)
         .histogram("vllm:inter_token_latency_seconds{%s}".formatted(labels), 500, 0.08)
-        .gauge("vllm:num_requests_waiting{%s}".formatted(labels), 0)
+        .gauge(
+            "vllm:num_requests_waiting{%s}".formatted(labels), labels.contains("queued") ? 4.9 : 0)
         .gauge("vllm:num_requests_running{%s}".formatted(labels), 40)
         .gauge("vllm:kv_cache_usage_perc{%s}".formatted(labels), 0.25);
   }
@@ -163,18 +170,22 @@ class RealModelServersTest {
     assertThat(decision.desired()[0]).isEqualTo(5);
   }
 
-  @Test
-  void theHistoryIsInTokensToo() {
+  /** The first tokens explain 8.8 waiting requests, and one is allowed for. Twice as many wait. */
+  @ParameterizedTest
+  @CsvSource({"vllm:chat, 10000", "sglang:chat, 10000", "vllm:queued, 20000"})
+  void theHistoryIsInTheTokensThatArrived(String load, double tokens) {
+    assertThat(history(load)).containsOnly(new double[] {tokens}, within(1e-3));
+  }
+
+  private static double[] history(String load) {
     try (PrometheusMetricsSource source =
         SimulatedService.source(prometheus, vertx, SeriesSettings.defaults())) {
-      assertThat(
-              source
-                  .history(target("vllm:chat"), TimeGrid.endingAt(Pipelines.NOW, 300, 3))
-                  .toCompletableFuture()
-                  .join()
-                  .column(Series.REQUEST_RATE)
-                  .orElseThrow())
-          .containsOnly(new double[] {10_000}, within(1e-3));
+      return source
+          .history(target(load), TimeGrid.endingAt(Pipelines.NOW, 300, 3))
+          .toCompletableFuture()
+          .join()
+          .column(Series.REQUEST_RATE)
+          .orElseThrow();
     }
   }
 
@@ -211,6 +222,13 @@ class RealModelServersTest {
     assertThat(decision.reason()).contains("15000 tokens/s");
     assertThat(decision.slo().orElseThrow().served()).isCloseTo(100 * 1.99 / 3, within(0.01));
     assertThat(decision.desired()[0]).isGreaterThanOrEqualTo(7);
+  }
+
+  /** The fifth replica computes 9,500 tokens a second, of which a warm one would compute 2,500. */
+  @Test
+  void theColdCacheOfANewReplicaIsNoLoadNowOrInTheHistory() {
+    assertThat(plan("vllm:grown", Map.of()).reason()).contains("12500 tokens/s now");
+    assertThat(history("vllm:grown")[2]).isCloseTo(12_500, within(1e-3));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.productify.optimizer.forecast;
 
 import io.productify.optimizer.load.ShortFloat;
 import io.productify.optimizer.load.TimeGrid;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +136,27 @@ public final class LoadHistory {
 
   private int inside(long index) {
     return (int) Math.max(0, Math.min(length(), index));
+  }
+
+  /**
+   * Returns by how much the load changes within a time, in the mean and as a share of the load.
+   * Busy hours count more, as they do in an SLO. It is 0 with less than a day, in which a single
+   * step would decide.
+   */
+  public double meanChangeWithin(int seconds) {
+    int apart = Math.max(1, Math.round((float) seconds / stepSeconds()));
+    double changes = 0;
+    double load = 0;
+    for (int i = apart; i < length(); i++) {
+      double change = Math.abs(rateAt(i) - rateAt(i - apart));
+      if (Double.isFinite(change)) {
+        changes += change;
+        load += rateAt(i);
+      }
+    }
+    return load > 0 && (long) observations() * stepSeconds() >= Duration.ofDays(1).toSeconds()
+        ? changes / load
+        : 0;
   }
 
   /** Returns the seconds between two rates. */

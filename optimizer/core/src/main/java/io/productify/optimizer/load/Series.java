@@ -116,6 +116,12 @@ public enum Series {
   /** The generated tokens alone, per second. */
   GENERATED_TOKENS,
 
+  /** The prompt tokens per second that a prefix cache had. */
+  CACHED_TOKENS,
+
+  /** The share of the prompt tokens that the cache had, in the replicas that are not new. */
+  WARM_HIT_RATE,
+
   /** The first tokens per second, from the same scrapes as the other tokens. */
   FIRST_TOKENS,
 

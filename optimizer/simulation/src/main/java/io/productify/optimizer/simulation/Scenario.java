@@ -331,20 +331,22 @@ public final class Scenario {
     }
     return new Run(
         simulation,
-        agent(
-            new SimulatedPlugin(
-                installation,
-                options,
-                limits,
-                SimulatedPlugin.timing(startupSeconds, orderInterval()))),
+        agent(new SimulatedPlugin(installation, options, limits, orderTiming())),
         installation);
   }
 
-  /** Model servers have the interval of the Kubernetes controller. */
-  private Duration orderInterval() {
-    return deployments
-        ? OrderTiming.NOMAD.interval()
-        : Duration.ofSeconds(model.isPresent() ? STEP_SECONDS : 0);
+  /**
+   * Model servers have the Kubernetes controller, which sees pending replicas however long they
+   * wait.
+   */
+  private OrderTiming orderTiming() {
+    OrderTiming nomad =
+        SimulatedPlugin.timing(
+            startupSeconds, deployments ? OrderTiming.NOMAD.interval() : Duration.ZERO);
+    return model.isPresent()
+        ? new OrderTiming(
+            Duration.ofDays(1), Duration.ofSeconds(STEP_SECONDS), nomad.refusedAfter())
+        : nomad;
   }
 
   /** Returns the steps from the beginning of the history on, if the optimizer never takes over. */

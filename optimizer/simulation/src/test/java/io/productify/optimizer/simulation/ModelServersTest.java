@@ -3,6 +3,7 @@ package io.productify.optimizer.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ModelProfile;
 import io.productify.optimizer.simulation.service.NoiseProfile;
@@ -58,6 +59,53 @@ class ModelServersTest {
     assertThat(hours.lastDecision().reason()).contains("too long to be on time");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "2"})
+  void theNoiseOfArrivalsChangesNoCount(String spare) {
+    Run run = chat(1).model(new ModelProfile()).policy(Parameter.SPARE_REPLICAS, spare).start();
+    run.play("1h");
+
+    Timeline hours = run.play("3h");
+
+    assertThat(hours.changes()).as("%s", hours).isLessThanOrEqualTo(1);
+  }
+
+  /** Each new replica raises the computed tokens by a fifth, which must not ask for the next. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void coldPrefixCachesStartNoChainOfScaleUps(long seed) {
+    ModelProfile servers =
+        new ModelProfile()
+            .lengths(ModelProfile.logNormal(2000, 30, 0.5))
+            .prefixCache(0.7, 600)
+            .balancesAtRandom();
+    Run run = chat(seed).model(servers).load(second -> 20).earlierCount(10).start();
+    int before = run.play("2h").lastCount();
+
+    Timeline hours = run.play("2h", Fault.SURGE.of(1.4));
+
+    assertThat(Collections.max(hours.counts())).as("%s", hours).isBetween(before + 1, 2 * before);
+  }
+
+  /** The load rises for ten minutes each day, and a replica needs twenty to start. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void startingReplicasStayUntilThePeakForWhichTheyWereRequested(long seed) {
+    double low = new ModelProfile().throughput();
+    Run run =
+        chat(seed)
+            .load(second -> Math.floorMod(second - 7200, 86_400) < 600 ? 4 * low : low)
+            .history("3d")
+            .earlierCount(8)
+            .startup(1200)
+            .start();
+    run.play("1h");
+
+    Timeline peak = run.play("2h");
+
+    assertThat(peak.good()).as("%s", peak).isGreaterThan(99);
+  }
+
   @Test
   void aSlowerReleaseMeetsTheSloAgainWithinHalfAnHour() {
     Run run = chat(1).start();
@@ -72,10 +120,7 @@ class ModelServersTest {
   @Test
   void aBacklogWithoutFreeGpusOrdersWhatTheLoadNeedsAndNoMore() {
     Run run = chat(1).start();
-    // An earlier scale-up, so that the time of a start is known.
-    run.play("15m");
-    run.play("15m", Fault.SURGE.of(1.2).lasting("15m"));
-    run.play("1h");
+    run.play("90m");
 
     Timeline full = run.play("1h", Fault.FULL_CLUSTER.lasting("1h"), Fault.SURGE.of(2));
     Timeline later = run.play("1h");

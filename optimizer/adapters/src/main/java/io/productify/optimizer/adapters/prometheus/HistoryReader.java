@@ -57,7 +57,7 @@ final class HistoryReader {
     Uni<double[]> read =
         model.isPresent()
             ? client
-                .range(model.get().load().counterNames(), model.get().tokens(span), grid)
+                .range(model.get().load().counterNames(), model.get().arrivingTokens(span), grid)
                 .map(answer -> SampleSeries.sum(answer.requireWhole(), grid))
             : read(client, load, grid, dialect);
     return read.map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)));

@@ -64,6 +64,7 @@ public final class LoadSourceFile {
   private static final List<String> MODEL_KEYS =
       List.of(
           "prompt_tokens",
+          "cached_tokens",
           "generated_tokens",
           "token_time",
           "waiting",
@@ -237,6 +238,7 @@ public final class LoadSourceFile {
     }
     return new ModelSeries(
         one.apply("prompt_tokens"),
+        Optional.of("cached_tokens").filter(fields::containsKey).map(one),
         one.apply("generated_tokens"),
         one.apply("token_time"),
         one.apply("waiting"),

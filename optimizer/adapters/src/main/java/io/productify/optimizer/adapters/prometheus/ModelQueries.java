@@ -11,9 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 
 /** The queries for the tokens and the batches of model servers, and their reading. */
 record ModelQueries(SourceQueries load) {
+
+  /** The prefix cache of a replica is taken to be warm at this age. */
+  private static final int WARM_UP_SECONDS = 900;
+
   /** Returns those of a load; empty unless its source is a model server. */
   static Optional<ModelQueries> of(LoadQueries load) {
     return load instanceof SourceQueries queries && queries.source().model().isPresent()
@@ -27,6 +32,70 @@ record ModelQueries(SourceQueries load) {
         (each, model) ->
             "%s + %s"
                 .formatted(rate(each, model.prompt(), span), rate(each, model.generated(), span)));
+  }
+
+  /**
+   * Returns the tokens per second that the arriving requests would have needed on warm replicas.
+   * Full servers compute fewer. By Little's law the seconds until the first tokens, per second, are
+   * the waiting requests that will get one. The gauge also has those beyond the capacity. One
+   * request is added, which keeps idle servers finite.
+   */
+  String arrivingTokens(int span) {
+    return "(%s%s) * (clamp_min(%s / (1 + %s), 1) or vector(1))"
+        .formatted(
+            tokens(span),
+            ofColdCaches(span).map(" - (%s > 0 or vector(0))"::formatted).orElse(""),
+            sum(
+                (each, model) ->
+                    each.ofTargets(
+                        "avg_over_time(%s[%ds])"
+                            .formatted(
+                                PromQl.selector(model.waiting().where(each.matchers())), span))),
+            sum((each, model) -> rate(each, firstTokens(each, "_sum"), span)));
+  }
+
+  private Optional<String> ofColdCaches(int span) {
+    return cachedTokens(span)
+        .map(
+            cached ->
+                "%1$s * (%2$s + %3$s) - %3$s"
+                    .formatted(
+                        warmHitRate(span).orElseThrow(),
+                        sum((each, model) -> rate(each, model.prompt(), span)),
+                        cached));
+  }
+
+  private Optional<String> cachedTokens(int span) {
+    return load.sum(each -> model(each).cached().map(counter -> rate(each, counter, span)));
+  }
+
+  private Optional<String> warmHitRate(int span) {
+    return ofWarmReplicas(ModelSeries::cached, span)
+        .map(
+            cached ->
+                "%1$s / (%1$s + %2$s)"
+                    .formatted(
+                        cached,
+                        ofWarmReplicas(model -> Optional.of(model.prompt()), span).orElseThrow()));
+  }
+
+  private Optional<String> ofWarmReplicas(
+      Function<ModelSeries, Optional<Selector>> counter, int span) {
+    return load.sum(
+        each ->
+            counter
+                .apply(model(each))
+                .map(
+                    found ->
+                        "%s and %s"
+                            .formatted(
+                                rate(each, found, span),
+                                each.ofTargets(
+                                    "%s offset %ds"
+                                        .formatted(
+                                            PromQl.selector(
+                                                model(each).running().where(each.matchers())),
+                                            WARM_UP_SECONDS)))));
   }
 
   /**
@@ -90,6 +159,8 @@ record ModelQueries(SourceQueries load) {
         grouping.aggregate("max", ofTargets((each, model) -> gauge(each, model.running()))));
     load.sum(each -> model(each).rejected().map(counter -> rate(each, counter, span)))
         .ifPresent(query -> queries.put(Series.REJECTED_REQUESTS, query));
+    cachedTokens(span).ifPresent(query -> queries.put(Series.CACHED_TOKENS, query));
+    warmHitRate(span).ifPresent(query -> queries.put(Series.WARM_HIT_RATE, query));
     // Each engine of a replica has a cache of its own.
     load.sum(
             each ->

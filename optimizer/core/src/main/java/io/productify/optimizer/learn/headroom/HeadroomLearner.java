@@ -323,6 +323,7 @@ final class HeadroomLearner {
     needs.forEvents();
     needs.withFixedUse();
     needs.withHysteresis();
+    needs.withStartingReplicas();
     needs.noneWhileIdle(peaks.highest());
     return needs.headroom(
         slo.withBudgetAtMost(teamLeft),

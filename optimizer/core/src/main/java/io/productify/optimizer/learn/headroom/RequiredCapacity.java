@@ -73,6 +73,20 @@ final class RequiredCapacity {
     }
   }
 
+  /**
+   * Keeps starting replicas that are needed before others could start. An engine takes them to
+   * arrive at the end of the startup delay, and would cancel them for a need that is over by then.
+   */
+  void withStartingReplicas() {
+    int first = Math.min(task.startupSteps(), needed.length - 1);
+    for (int step = 0; step < first && task.replicas().desired() > task.running(); step++) {
+      raise(
+          first,
+          Math.min(task.replicas().desired() * task.perReplica(), needed[step]),
+          grounds[step]);
+    }
+  }
+
   /** Returns two usual changes of the load, as a share of at most a tenth; 0 while it falls. */
   private double steadyTolerance() {
     int length = task.window().length();

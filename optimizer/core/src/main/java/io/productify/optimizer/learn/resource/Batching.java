@@ -7,19 +7,17 @@ import java.util.Objects;
  * All that is learned of how model servers batch. Its measurements fade with requests and not with
  * time, so an idle night forgets nothing. Immutable.
  *
- * @param slots the most requests that a replica has run at once; after a backlog, those that the
- *     busiest one ran in it
  * @param untilEpochSecond the time of the newest point that was learned
  */
 public record Batching(
     TokenTimes times,
     LateTokens late,
     FirstTokenTarget target,
-    double slots,
+    Slots slots,
     long untilEpochSecond) {
 
   public static final Batching UNKNOWN =
-      new Batching(TokenTimes.UNKNOWN, LateTokens.NONE, FirstTokenTarget.UNKNOWN, 0, 0);
+      new Batching(TokenTimes.UNKNOWN, LateTokens.NONE, FirstTokenTarget.UNKNOWN, Slots.UNKNOWN, 0);
 
   /** At an SLO of 99 %, so many requests have about a thousand late ones. */
   private static final double REMEMBERED_REQUESTS = 100_000;
@@ -28,14 +26,13 @@ public record Batching(
   public Batching after(ModelWindow window) {
     int apart = Math.max(1, TokenTimes.PAIR_SECONDS / window.grid().stepSeconds());
     TokenTimes fitted = times;
-    double most = slots;
+    Slots most = slots;
     for (int i : window.after(untilEpochSecond).toArray()) {
       ModelWindow.Point point = window.at(i);
       if (window.isSettled(i) && window.isSettled(i - apart)) {
         fitted = fitted.after(window.at(i - apart), point, kept(point.requests()));
       }
-      double running = window.mostRunning(i);
-      most = running > (window.hasBacklog(i) ? 0 : most) ? running : most;
+      most = most.after(window.mostRunning(i), window.hasBacklog(i));
     }
     return new Batching(fitted, late, target, most, window.grid().endEpochSecond());
   }
@@ -62,7 +59,7 @@ public record Batching(
 
   /** Returns a number that changes whenever the state is worth saving again. */
   int revision() {
-    return Objects.hash(slots, late.bins().size());
+    return Objects.hash(slots.limit(), late.bins().size());
   }
 
   Batching exchange(Checkpoint state) {
@@ -72,7 +69,7 @@ public record Batching(
             times.exchange(state),
             late.exchange(state),
             target.exchange(state),
-            state.number("slots", slots),
+            slots.exchange(state),
             state.whole("until", untilEpochSecond));
   }
 }

@@ -34,12 +34,22 @@ public record ModelCapacity(
    */
   private static final double CLEAR_MISS = 2;
 
+  /**
+   * The late share at the target, as a multiple of the allowed one. The SLO is a mean over all
+   * requests, and most of them come at a utilization below the target.
+   */
+  private static final double LATE_AT_THE_TARGET = 2;
+
+  /** A load seldom rises by more than so many of its mean changes: about three deviations. */
+  private static final double MEAN_CHANGES_OF_A_RISE = 4;
+
   /** The cause of the target. */
   public enum Limit {
     FIRST_TOKEN,
     TOKEN_TIME,
     SLOTS,
-    CACHE
+    CACHE,
+    RISE
   }
 
   /**
@@ -76,19 +86,26 @@ public record ModelCapacity(
 
     /** Returns the utilization that the SLO allows; 1 if no count meets it. */
     double allowedUtilization() {
-      return isOutOfReach() ? 1 : 1 + Math.log(allowed) / slope;
+      return isOutOfReach() ? 1 : 1 + Math.log(LATE_AT_THE_TARGET * allowed) / slope;
     }
   }
 
-  /** Returns the capacity; empty until running requests have been seen. */
+  /**
+   * Returns the capacity; empty until running requests have been seen.
+   *
+   * @param meanChange of the load while a replica starts, as a share
+   */
   public static Optional<ModelCapacity> of(
-      Batching known, MeanReplica replica, Objectives objectives) {
-    double slots = objectives.slots().map(Integer::doubleValue).orElse(known.slots());
+      Batching known, MeanReplica replica, Objectives objectives, double meanChange) {
+    Optional<Double> configured = objectives.slots().map(Integer::doubleValue);
+    double slots = configured.orElse(known.slots().most());
     if (slots == 0) {
       return Optional.empty();
     }
-    double running = Math.min(slots, replica.requestsInAFullCache());
-    double full = replica.utilizationWith(running);
+    double inCache = replica.requestsInAFullCache();
+    double running = Math.min(slots, inCache);
+    double full =
+        replica.utilizationWith(Math.min(configured.orElse(known.slots().limit()), inCache));
     Lateness late = lateness(known.late(), replica, objectives.firstToken());
     FirstTokenTarget firstToken =
         known.target().toward(Math.min(full, late.allowedUtilization()), known.untilEpochSecond());
@@ -97,6 +114,9 @@ public record ModelCapacity(
                 Map.entry(
                     running < slots ? Limit.CACHE : Limit.SLOTS,
                     Resource.HIGHEST_UTILIZATION * full),
+                Map.entry(
+                    Limit.RISE,
+                    Math.max(LEAST_TARGET, full / (1 + MEAN_CHANGES_OF_A_RISE * meanChange))),
                 Map.entry(Limit.FIRST_TOKEN, Math.max(LEAST_TARGET, firstToken.utilization())),
                 Map.entry(
                     Limit.TOKEN_TIME,
@@ -129,7 +149,7 @@ public record ModelCapacity(
    * the target itself misses the SLO, because headroom must not chase prompts that are too long.
    */
   public double avoidablePart() {
-    return Math.min(1, late.allowed() / late.at(gpu.target()));
+    return Math.min(1, LATE_AT_THE_TARGET * late.allowed() / late.at(gpu.target()));
   }
 
   /**

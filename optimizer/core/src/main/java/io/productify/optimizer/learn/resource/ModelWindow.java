@@ -4,6 +4,7 @@ import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
@@ -21,11 +22,17 @@ public final class ModelWindow {
   /** The lengths of prompts vary widely, so the size of a request is a mean over this time. */
   private static final int RECENT_SECONDS = 300;
 
-  /** Fewer requests tell neither a rate nor a size, so a quiet service is averaged for longer. */
+  /** The load is a mean over at most this time. */
+  private static final int LOAD_SECONDS = 240;
+
+  /** Fewer requests tell no size, so a quiet service is averaged for longer. */
   private static final double TELLING_REQUESTS = 200;
 
   /** The growth of a queue is measured over this time, which is about that of a rate. */
   private static final int GROWTH_SECONDS = 30;
+
+  /** Cold caches that cause a smaller share of the tokens are within the noise. */
+  private static final double COLD_SHARE = 0.02;
 
   private final TimeGrid grid;
   private final double limitSeconds;
@@ -39,6 +46,8 @@ public final class ModelWindow {
   private final double[] mostRunning;
   private final double[] cache;
   private final double[] replicas;
+  private final double[] cached;
+  private final double[] warmHitRate;
 
   /**
    * @param limitSeconds that of the time to the first token
@@ -56,6 +65,8 @@ public final class ModelWindow {
     this.mostRunning = column(window, Series.MOST_RUNNING);
     this.cache = column(window, Series.USED_CACHE);
     this.replicas = column(window, Series.READY_REPLICAS);
+    this.cached = column(window, Series.CACHED_TOKENS);
+    this.warmHitRate = column(window, Series.WARM_HIT_RATE);
   }
 
   private static double[] column(MetricsWindow window, Series series) {
@@ -116,10 +127,28 @@ public final class ModelWindow {
     int first = i - Math.max(1, GROWTH_SECONDS / grid.stepSeconds());
     return first >= 0
         && at(i).isMeasured()
+        && isWarm(i)
         && IntStream.range(first, i).allMatch(j -> replicas[j] == replicas[i]);
   }
 
-  /** Returns the mean of the last minutes with enough requests. */
+  /**
+   * Returns the tokens per second that new replicas compute although the others have them in their
+   * prefix caches. That work ends within minutes, and more replicas would only add to it.
+   */
+  private double ofColdCaches(int i) {
+    double missed = warmHitRate[i] * (tokens[i] - generated[i] + cached[i]) - cached[i];
+    return missed > 0 ? missed : 0;
+  }
+
+  /**
+   * Tells whether cold caches do not distort a point. A new replica that gets an equal share of the
+   * requests is far slower than the others, and dominates the mean token time.
+   */
+  private boolean isWarm(int i) {
+    return !(ofColdCaches(i) > COLD_SHARE * tokens[i]);
+  }
+
+  /** Returns the mean of the last minutes with enough requests on warm replicas. */
   Point recent() {
     List<Point> points = new ArrayList<>();
     double requests = 0;
@@ -129,7 +158,7 @@ public final class ModelWindow {
                 || (newest() - i) * grid.stepSeconds() < RECENT_SECONDS);
         i--) {
       Point point = at(i);
-      if (point.isMeasured()) {
+      if (point.isMeasured() && isWarm(i)) {
         points.add(point);
         requests += point.requests();
       }
@@ -170,32 +199,29 @@ public final class ModelWindow {
   }
 
   /**
-   * Returns the tokens per second that the arriving requests need. Few requests are averaged for up
-   * to five minutes, because a batch absorbs their noise, and no GPU starts in time for it.
+   * Returns the tokens per second that the arriving requests need on warm replicas. The noise of
+   * arrivals is taken out, because a batch absorbs it, and no GPU starts in time for it.
    *
    * @param answered the first tokens per second, with those of replicas that were not scraped
    */
   public double[] work(double[] answered) {
-    int points = Math.max(1, RECENT_SECONDS / grid.stepSeconds());
-    double[] work = grid.missing();
-    for (int i = 0; i < work.length; i++) {
-      double computed = 0;
-      double requests = 0;
-      double arrived = 0;
-      int counted = 0;
-      for (int j = i; j > Math.max(-1, i - points); j--) {
-        if (tokens[j] >= 0 && firstTokens[j] >= 0) {
-          computed += tokens[j];
-          requests += firstTokens[j];
-        }
-        if (j == i || (answered[j] >= 0 && arrived * grid.stepSeconds() < TELLING_REQUESTS)) {
-          arrived += answered[j] + growth(j) + turnedAway(j);
-          counted++;
-        }
-      }
-      work[i] = requests > 0 ? Math.max(0, arrived / counted) * computed / requests : tokens[i];
-    }
-    return work;
+    double[] work = new double[answered.length];
+    Arrays.setAll(work, i -> Double.isNaN(answered[i]) ? Double.NaN : work(i, answered[i]));
+    return AdaptiveMean.of(
+        work,
+        Arrays.stream(firstTokens).map(rate -> rate * grid.stepSeconds()).toArray(),
+        Math.max(1, LOAD_SECONDS / grid.stepSeconds()));
+  }
+
+  private double work(int i, double answered) {
+    double warm = tokens[i] - ofColdCaches(i);
+    double arriving = answered + growth(i) + turnedAway(i);
+    return firstTokens[i] > 0 ? warm * arriving / firstTokens[i] : warm;
+  }
+
+  /** Returns the share of the prompt tokens that warm prefix caches hold; 0 if it is not known. */
+  public double warmHitRate() {
+    return Arrays.stream(warmHitRate).filter(Double::isFinite).average().orElse(0);
   }
 
   private double growth(int i) {

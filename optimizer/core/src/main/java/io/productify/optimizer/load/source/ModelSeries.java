@@ -7,6 +7,7 @@ import java.util.Optional;
  * its convention, and their times are its response times.
  *
  * @param prompt counter of the prompt tokens that were computed, without the cached ones
+ * @param cached counter of the prompt tokens that the prefix cache had
  * @param generated counter of the generated tokens
  * @param tokenTime histogram of the seconds between two tokens, without {@code _sum} or {@code
  *     _count}
@@ -18,6 +19,7 @@ import java.util.Optional;
  */
 public record ModelSeries(
     Selector prompt,
+    Optional<Selector> cached,
     Selector generated,
     Selector tokenTime,
     Selector waiting,

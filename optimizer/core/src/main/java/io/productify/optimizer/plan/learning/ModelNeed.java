@@ -4,11 +4,13 @@ import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.headroom.Headroom;
+import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.learn.resource.ModelCapacity;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.ModelReason;
 import io.productify.optimizer.plan.reason.Sized;
+import io.productify.optimizer.plan.request.SpareReplicas;
 import java.util.Optional;
 
 /**
@@ -17,10 +19,23 @@ import java.util.Optional;
  *
  * @param tokens those per second that the arriving requests need, at each point of the window
  * @param each the tokens per second of one replica
+ * @param hitRate the share of the prompt tokens that warm prefix caches hold
+ * @param spare those that the policy adds to the count
  */
 record ModelNeed(
-    LoadWindow tokens, double each, Optional<ModelCapacity> model, MetricsWindow window)
+    LoadWindow tokens,
+    double each,
+    Optional<ModelCapacity> model,
+    double hitRate,
+    SpareReplicas spare,
+    MetricsWindow window)
     implements Need {
+
+  private static final double LEAST_TOLERANCE = 0.1;
+
+  /** The share of the error budget below which further cold starts would endanger the SLO. */
+  private static final double LOW_BUDGET = 0.5;
+
   @Override
   public Optional<MetricsWindow> modelSeries() {
     return Optional.of(window);
@@ -46,12 +61,36 @@ record ModelNeed(
   }
 
   /**
-   * In its first days an application may have a headroom rule that only follows the newest load. A
-   * model server starts too slowly to catch up with a rise that way.
+   * The target utilization has the room for a rise, so the headroom rule that serves is often one
+   * that only follows the newest load. A model server starts too slowly to catch up with a daily
+   * rise that way.
    */
   @Override
   public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
-    return headroom.atLeast(forecast::median, "the forecast");
+    Headroom needed = headroom.atLeast(forecast::median, "the forecast");
+    double tolerance = tolerance(headroom.slo());
+    double present = each * (fleet.withPending() - spare.within(fleet.withPending()));
+    return needed.atLeast(
+        step -> {
+          double load = needed.requestsPerSecond()[step];
+          if (load > present - each) {
+            return load;
+          }
+          // A scale-down ends in the middle of the tolerance, so that the next one is not near.
+          return present - each < (1 + tolerance) * load ? present : (1 + tolerance / 2) * load;
+        },
+        "a load that may return, and replicas that are costly to start");
+  }
+
+  /**
+   * Returns the share by which the replicas may exceed the need before any is removed. It grows
+   * with the prefix cache that a removal loses. A cold replica can be overloaded for minutes, so
+   * with a low error budget it is the extra work of such a replica, up to double the need.
+   */
+  private double tolerance(SloStatus slo) {
+    return Math.max(
+        LEAST_TOLERANCE,
+        slo.budgetLeft() < LOW_BUDGET ? Math.min(1, hitRate / (1 - hitRate)) : hitRate / 2);
   }
 
   @Override

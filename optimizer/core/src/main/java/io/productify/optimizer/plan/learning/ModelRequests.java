@@ -153,7 +153,11 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
                     new ModelCapacity.Objectives(
                         objective(),
                         parameters.interTokenSeconds(),
-                        parameters.concurrencyPerReplica())));
+                        parameters.concurrencyPerReplica()),
+                    load.past()
+                        .history()
+                        .meanChangeWithin(
+                            parameters.startupDelaySteps() * load.grid().stepSeconds())));
     // Without a capacity a floor keeps the count. A replica is then taken to serve twice the whole
     // load, so that only a forecast of far more adds any.
     ModelNeed need =
@@ -161,6 +165,8 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
             tokens,
             capacity.map(ModelCapacity::tokensPerSecond).orElse(Math.max(1, 2 * tokens.latest())),
             capacity,
+            servers.warmHitRate(),
+            parameters.spareReplicas(),
             read.window);
     int standing = read.context.standing(read.fleet);
     boolean stale = read.window.median(Series.COMPUTED_TOKENS, 1).isEmpty();

@@ -49,6 +49,7 @@ public final class ModelReason {
     return switch (capacity.limit()) {
       case FIRST_TOKEN -> "beyond it too many first tokens are late";
       case TOKEN_TIME -> "beyond it tokens take longer than inter_token_latency_ms";
+      case RISE -> "the rest is for a rise of the load while a replica starts";
       case SLOTS ->
           "a replica is known to run %d requests at once".formatted(Math.round(capacity.slots()));
       case CACHE ->

@@ -38,6 +38,8 @@ class ModelCapacityTest {
   private final Map<Series, double[]> columns = new EnumMap<>(Series.class);
   private TimeGrid grid = TimeGrid.endingAt(NOW, 15, POINTS);
 
+  private double meanChange;
+
   private static double wave(int point) {
     return 0.4 + 0.15 * Math.sin(point / 10.0);
   }
@@ -58,7 +60,7 @@ class ModelCapacityTest {
     set(Series.READY_REPLICAS, i -> REPLICAS);
     set(Series.WAITING_REQUESTS, i -> 0);
     set(Series.RESPONSE_TIME, i -> 0.4);
-    set(Series.MOST_RUNNING, i -> i == 7 ? 64 : 20);
+    set(Series.MOST_RUNNING, i -> i % 50 == 7 ? 64 : 20);
   }
 
   private double[] column(Series series) {
@@ -93,7 +95,8 @@ class ModelCapacityTest {
     return ModelCapacity.of(
             known,
             MeanReplica.of(known.times(), window()).orElseThrow(),
-            new ModelCapacity.Objectives(new LatencyObjective(LIMIT, 99), tokenSeconds, slots))
+            new ModelCapacity.Objectives(new LatencyObjective(LIMIT, 99), tokenSeconds, slots),
+            meanChange)
         .orElseThrow();
   }
 
@@ -133,9 +136,9 @@ class ModelCapacityTest {
   }
 
   @Test
-  void theTargetIsWhereOneFirstTokenInAHundredIsLate() {
+  void theTargetIsWhereTwiceTheAllowedShareOfFirstTokensIsLate() {
     run(ModelCapacityTest::wave, DEMAND);
-    ModelCapacity capacity = capacity(learned(used -> 0.01 * Math.exp(7 * (used - 0.42))));
+    ModelCapacity capacity = capacity(learned(used -> 0.02 * Math.exp(7 * (used - 0.42))));
 
     assertThat(capacity.limit()).isEqualTo(ModelCapacity.Limit.FIRST_TOKEN);
     assertThat(capacity.tokensPerSecond()).isCloseTo(0.42 / DEMAND, withinPercentage(3));
@@ -149,7 +152,7 @@ class ModelCapacityTest {
 
     assertThat(capacity.late().isOutOfReach()).isTrue();
     assertThat(capacity.limit()).isEqualTo(ModelCapacity.Limit.SLOTS);
-    assertThat(capacity.avoidableShare(1)).isCloseTo(0.01, within(1e-9));
+    assertThat(capacity.avoidableShare(1)).isCloseTo(0.02, within(1e-9));
   }
 
   @Test
@@ -165,13 +168,55 @@ class ModelCapacityTest {
         .isCloseTo(0.9 * 1600, withinPercentage(15));
   }
 
+  /** 1.2 * 64 requests run at x = 2,824 tokens/s. */
+  @Test
+  void aPeakOfRunningRequestsThatCameOnceIsOnlyALowerBound() {
+    run(ModelCapacityTest::wave, DEMAND);
+    set(Series.MOST_RUNNING, i -> i == 7 ? 64 : 20);
+
+    ModelCapacity capacity = capacity(learned(any -> 0));
+
+    assertThat(capacity.slots()).isEqualTo(64);
+    assertThat(capacity.tokensPerSecond()).isCloseTo(0.9 * 2824, withinPercentage(3));
+  }
+
+  @Test
+  void aLoadThatChangesMuchWhileAReplicaStartsLeavesRoomForARise() {
+    run(ModelCapacityTest::wave, DEMAND);
+    meanChange = 0.125;
+
+    ModelCapacity capacity = capacity(learned(any -> 0));
+
+    assertThat(capacity.limit()).isEqualTo(ModelCapacity.Limit.RISE);
+    assertThat(capacity.tokensPerSecond()).isCloseTo(2667 / 1.5, withinPercentage(5));
+  }
+
+  /**
+   * Four prompt tokens in five are cached. In the last five minutes a share of the hits is lost, by
+   * new replicas alone or by the warm ones too.
+   */
+  @ParameterizedTest
+  @CsvSource({"0.2, 0.8, 1", "0.2, 0.64, 1.64", "1, 0, 4.2"})
+  void onlyTheColdCacheOfANewReplicaIsNoLoad(double lostHits, double warmHitRate, double factor) {
+    run(i -> 0.5, DEMAND);
+    double warm = column(Series.COMPUTED_TOKENS)[0];
+    double hits = 4 * (warm - column(Series.GENERATED_TOKENS)[0]);
+    IntToDoubleFunction lost = i -> i < POINTS - 20 ? 0 : lostHits * hits;
+    set(Series.WARM_HIT_RATE, i -> i < POINTS - 20 ? 0.8 : warmHitRate);
+    set(Series.COMPUTED_TOKENS, i -> warm + lost.applyAsDouble(i));
+    set(Series.CACHED_TOKENS, i -> hits - lost.applyAsDouble(i));
+
+    assertThat(window().work(column(Series.FIRST_TOKENS))[POINTS - 1])
+        .isCloseTo(factor * warm, withinPercentage(0.1));
+  }
+
   @Test
   void aBacklogShowsThatThereAreFewerSlotsNow() {
     run(ModelCapacityTest::wave, DEMAND);
     set(Series.WAITING_REQUESTS, i -> i == POINTS - 1 ? 50 : 0);
     set(Series.RESPONSE_TIME, i -> i == POINTS - 1 ? 6 : 0.4);
 
-    assertThat(Batching.UNKNOWN.after(window()).slots()).isEqualTo(20);
+    assertThat(Batching.UNKNOWN.after(window()).slots().limit()).isEqualTo(20);
   }
 
   /** They answer 6.4 requests a second, and 10 arrive. */

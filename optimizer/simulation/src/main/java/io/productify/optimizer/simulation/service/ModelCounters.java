@@ -18,6 +18,9 @@ final class ModelCounters {
   private double gaveUp;
 
   private double promptTokens;
+  private double cachedTokens;
+  private double warmCachedTokens;
+  private double warmPromptTokens;
   private double generatedTokens;
   private double gaps;
   private double gapSeconds;
@@ -37,7 +40,15 @@ final class ModelCounters {
       within[i] += seconds <= BOUNDS[i] ? 1 : 0;
     }
     promptTokens += computedTokens;
+
     generatedTokens++;
+  }
+
+  /** Counts the tokens of a prompt that a prefix cache had. */
+  void cached(int tokens, int ofThePrompt, boolean ofANewReplica) {
+    cachedTokens += tokens;
+    warmCachedTokens += ofANewReplica ? 0 : tokens;
+    warmPromptTokens += ofANewReplica ? 0 : ofThePrompt;
   }
 
   /** Counts further tokens, each of which came some seconds after the one before. */
@@ -73,6 +84,18 @@ final class ModelCounters {
 
   double promptTokens() {
     return promptTokens;
+  }
+
+  double cachedTokens() {
+    return cachedTokens;
+  }
+
+  double warmCachedTokens() {
+    return warmCachedTokens;
+  }
+
+  double warmPromptTokens() {
+    return warmPromptTokens;
   }
 
   double generatedTokens() {

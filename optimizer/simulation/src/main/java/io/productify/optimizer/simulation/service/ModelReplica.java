@@ -13,6 +13,9 @@ import java.util.PriorityQueue;
  */
 final class ModelReplica {
 
+  /** The queries leave a younger replica out of the hit rate of warm caches. */
+  private static final int NEW_SECONDS = 900;
+
   private record Request(double sentAt, Lengths lengths) {}
 
   private record Response(long lastIteration, Lengths lengths) {}
@@ -126,7 +129,10 @@ final class ModelReplica {
   private void beginResponses() {
     while (prefilling.size() > (unfinishedTokens > 0 ? 1 : 0)) {
       Request read = prefilling.remove(0);
-      counters.firstToken(busyUntil - read.sentAt(), uncachedTokens(read));
+      int computed = uncachedTokens(read);
+      int prompt = read.lengths().prompt();
+      counters.firstToken(busyUntil - read.sentAt(), computed);
+      counters.cached(prompt - computed, prompt, busyUntil - readyAt < NEW_SECONDS);
       responses.add(new Response(iterations + read.lengths().answer() - 1, read.lengths()));
     }
   }

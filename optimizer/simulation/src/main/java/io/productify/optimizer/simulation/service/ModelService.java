@@ -109,6 +109,9 @@ public final class ModelService implements SimulatedService {
   public List<Exported> exported() {
     return List.of(
         new Exported("prompt tokens", Map.of(), counters::promptTokens),
+        new Exported("cached tokens", Map.of(), counters::cachedTokens),
+        new Exported("warm cached tokens", Map.of(), counters::warmCachedTokens),
+        new Exported("warm prompt tokens", Map.of(), counters::warmPromptTokens),
         new Exported("generated tokens", Map.of(), counters::generatedTokens),
         new Exported("gaps", Map.of(), counters::gaps),
         new Exported("gap seconds", Map.of(), counters::gapSeconds),

@@ -1,0 +1,46 @@
+package io.productify.optimizer.learn.resource;
+
+import io.productify.optimizer.learn.Checkpoint;
+
+/**
+ * The requests that a model server runs at once. No series has its limit. A peak that is reached
+ * again and again and never exceeded is that limit, and any other peak is only a lower bound.
+ * Immutable.
+ *
+ * @param most the highest number that a replica has run; after a backlog, that of the busiest
+ *     replica in it
+ * @param times how often it was reached, counted up to {@link #TIMES_OF_A_LIMIT}
+ */
+public record Slots(double most, long times) {
+
+  static final Slots UNKNOWN = new Slots(0, 0);
+
+  /** By chance, a peak is more often exceeded than reached again. */
+  private static final int TIMES_OF_A_LIMIT = 3;
+
+  /**
+   * The factor by which the limit is taken to exceed a lower bound. At the target the mean replica
+   * then still runs fewer requests than were seen, and the busiest one shows whether more fit.
+   */
+  private static final double BEYOND_A_LOWER_BOUND = 1.2;
+
+  /** Adds the requests of the busiest replica at a point; {@code NaN} changes nothing. */
+  Slots after(double running, boolean backlog) {
+    if (backlog && running > 0) {
+      return new Slots(running, TIMES_OF_A_LIMIT);
+    }
+    if (running > most) {
+      return new Slots(running, 1);
+    }
+    return running == most ? new Slots(most, Math.min(TIMES_OF_A_LIMIT, times + 1)) : this;
+  }
+
+  /** Returns the number from which requests are expected to wait. */
+  double limit() {
+    return times < TIMES_OF_A_LIMIT ? BEYOND_A_LOWER_BOUND * most : most;
+  }
+
+  Slots exchange(Checkpoint state) {
+    return new Slots(state.number("slots", most), state.whole("slots_reached", times));
+  }
+}
