@@ -105,7 +105,8 @@ class RealModelServersTest {
         .counter("vllm:admission_rejections_total{%s}".formatted(labels), rejected)
         .histogram("vllm:inter_token_latency_seconds{%s}".formatted(labels), 500, 0.08)
         .gauge(
-            "vllm:num_requests_waiting{%s}".formatted(labels), labels.contains("queued") ? 4.9 : 0)
+            "vllm:num_requests_waiting{%s}".formatted(labels),
+            labels.endsWith("queued,engine=0,instance=i0") ? 16 : 0)
         .gauge("vllm:num_requests_running{%s}".formatted(labels), 40)
         .gauge("vllm:kv_cache_usage_perc{%s}".formatted(labels), 0.25);
   }
@@ -170,7 +171,7 @@ class RealModelServersTest {
     assertThat(decision.desired()[0]).isEqualTo(5);
   }
 
-  /** The first tokens explain 8.8 waiting requests, and one is allowed for. Twice as many wait. */
+  /** At one queued replica five times as many requests wait as its first tokens explain. */
   @ParameterizedTest
   @CsvSource({"vllm:chat, 10000", "sglang:chat, 10000", "vllm:queued, 20000"})
   void theHistoryIsInTheTokensThatArrived(String load, double tokens) {

@@ -36,22 +36,30 @@ record ModelQueries(SourceQueries load) {
 
   /**
    * Returns the tokens per second that the arriving requests would have needed on warm replicas.
-   * Full servers compute fewer. By Little's law the seconds until the first tokens, per second, are
-   * the waiting requests that will get one. The gauge also has those beyond the capacity. One
-   * request is added, which keeps idle servers finite.
+   * Full servers compute fewer.
    */
   String arrivingTokens(int span) {
-    return "(%s%s) * (clamp_min(%s / (1 + %s), 1) or vector(1))"
+    return "(%s%s) * (clamp_min(%s / (%s > 0), 1) or vector(1))"
         .formatted(
             tokens(span),
             ofColdCaches(span).map(" - (%s > 0 or vector(0))"::formatted).orElse(""),
-            sum(
-                (each, model) ->
-                    each.ofTargets(
-                        "avg_over_time(%s[%ds])"
-                            .formatted(
-                                PromQl.selector(model.waiting().where(each.matchers())), span))),
-            sum((each, model) -> rate(each, firstTokens(each, "_sum"), span)));
+            sum((each, model) -> arrivals(each, span)),
+            sum((each, model) -> rate(each, firstTokens(each, "_count"), span)));
+  }
+
+  /**
+   * Returns the requests per second that arrive at each replica. By Little's law the seconds until
+   * its first tokens, per second, are the waiting requests that will get one. The gauge also has
+   * those beyond its capacity. One request is added, which keeps the quotient of an idle replica
+   * low. A quotient of sums would take one full replica for all of them.
+   */
+  private String arrivals(SourceSeries each, int span) {
+    String waiting = PromQl.selector(model(each).waiting().where(each.matchers()));
+    return "%s * clamp_min(%s / (1 + %s), 1)"
+        .formatted(
+            rate(each, firstTokens(each, "_count"), span),
+            each.ofTargets("avg_over_time(%s[%ds])".formatted(waiting, span)),
+            rate(each, firstTokens(each, "_sum"), span));
   }
 
   private Optional<String> ofColdCaches(int span) {

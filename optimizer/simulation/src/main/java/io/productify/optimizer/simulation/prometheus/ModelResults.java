@@ -16,7 +16,7 @@ record ModelResults(Scrapes scrapes) {
     TimeSeries generated = series("generated tokens");
     TimeSeries gaps = series("gaps");
     TimeSeries gapSeconds = series("gap seconds");
-    TimeSeries waiting = series("waiting");
+    TimeSeries arrivals = series("arrivals");
     LongToDoubleFunction tokens = at -> prompt.rate(at, span) + generated.rate(at, span);
     TimeSeries warmCached = series("warm cached tokens");
     TimeSeries warmPrompt = series("warm prompt tokens");
@@ -30,21 +30,24 @@ record ModelResults(Scrapes scrapes) {
     return switch (query.name()) {
       case "convention 0" -> one(generated::at);
       case "model COMPUTED_TOKENS" -> one(tokens);
-      // The one query of a history has no name of its own.
+      // The one query of a history has no name of its own. It derives the arrivals from the queue
+      // of each replica; here they are counted.
       case "vllm:time_to_first_token_seconds_count" ->
           one(
               at ->
                   ofWarmReplicas.applyAsDouble(at)
                       * Math.max(
                           1,
-                          waiting.mean(at, span) / (1 + scrapes.rate(Scrapes.SECONDS, at, span))));
+                          arrivals.rate(at, span)
+                              / Math.max(
+                                  Double.MIN_NORMAL, scrapes.rate(Scrapes.REQUESTS, at, span))));
       case "model CACHED_TOKENS" -> one(at -> cached.rate(at, span));
       case "model WARM_HIT_RATE" -> one(warmHitRate);
       case "model GENERATED_TOKENS" -> one(at -> generated.rate(at, span));
       case "model FIRST_TOKENS" -> one(at -> scrapes.rate(Scrapes.REQUESTS, at, span));
       case "model TOKEN_TIME" -> one(at -> gapSeconds.rate(at, span) / gaps.rate(at, span));
       case "model READY_REPLICAS" -> one(scrapes.gauge(Scrapes.Gauge.READY)::at);
-      case "model WAITING_REQUESTS" -> one(waiting::at);
+      case "model WAITING_REQUESTS" -> one(series("waiting")::at);
       case "model MOST_RUNNING" -> one(series("most running")::at);
       case "model USED_CACHE" -> one(series("used cache")::at);
       default -> Optional.empty();

@@ -17,6 +17,7 @@ final class ModelCounters {
   private double late;
   private double gaveUp;
 
+  private double arrivals;
   private double promptTokens;
   private double cachedTokens;
   private double warmCachedTokens;
@@ -58,6 +59,11 @@ final class ModelCounters {
     gapSeconds += (double) tokens * seconds;
   }
 
+  /** Counts a request that a replica has taken. */
+  void arrived() {
+    arrivals++;
+  }
+
   /** Counts a client that has left. The servers have no series for it. */
   void gaveUp() {
     gaveUp++;
@@ -80,6 +86,10 @@ final class ModelCounters {
     late = 0;
     gaveUp = 0;
     return traffic;
+  }
+
+  double arrivals() {
+    return arrivals;
   }
 
   double promptTokens() {

@@ -68,6 +68,7 @@ final class ModelReplica {
   void accept(double now, Lengths lengths) {
     busyUntil = Math.max(busyUntil, now);
     waiting.add(new Request(now, lengths));
+    counters.arrived();
   }
 
   /** Plays the iterations that begin before a time. */

@@ -108,6 +108,7 @@ public final class ModelService implements SimulatedService {
   /** Returns the series of all replicas together, beside those of their first tokens. */
   public List<Exported> exported() {
     return List.of(
+        new Exported("arrivals", Map.of(), counters::arrivals),
         new Exported("prompt tokens", Map.of(), counters::promptTokens),
         new Exported("cached tokens", Map.of(), counters::cachedTokens),
         new Exported("warm cached tokens", Map.of(), counters::warmCachedTokens),
