@@ -82,14 +82,14 @@ public final class CallFailure extends Failure {
     Kind kind = status >= 500 ? Kind.SERVER_ERROR : Kind.REFUSED;
     String code = body.string("error");
     if (!CODE.matcher(code).matches() || code.isBlank()) {
-      return new CallFailure(kind, "optimizer answered " + status);
+      return new CallFailure(kind, "optimizer responded with " + status);
     }
     String detail = PlainText.shortened(PlainText.oneLine(detail(code, body)), MAX_DETAIL_LENGTH);
     String said = code + (detail.isEmpty() ? "" : ": " + detail);
     String words =
         WORDS_BY_CODE.containsKey(code)
             ? WORDS_BY_CODE.get(code) + " (" + status + " " + said + ")"
-            : "optimizer answered " + status + " (" + said + ")";
+            : "optimizer responded with " + status + " (" + said + ")";
     return new CallFailure(kind, words, body);
   }
 
@@ -114,7 +114,7 @@ public final class CallFailure extends Failure {
       return timedOut();
     }
     if (cause(fault, BoundedBody.TooLargeException.class).isPresent()) {
-      return new CallFailure(Kind.UNUSABLE_ANSWER, "optimizer's answer is over 1 MB");
+      return new CallFailure(Kind.UNUSABLE_ANSWER, "optimizer's response is over 1 MB");
     }
     if (cause(fault, UnknownHostException.class).isPresent()) {
       return new CallFailure(Kind.UNREACHABLE, "optimizer unreachable (its name has no address)");
@@ -132,7 +132,7 @@ public final class CallFailure extends Failure {
               : "optimizer's TLS certificate or protocol was not accepted");
     }
     return wasClosed(fault)
-        ? new CallFailure(Kind.CLOSED, "optimizer closed the connection without an answer")
+        ? new CallFailure(Kind.CLOSED, "optimizer closed the connection without a response")
         : new CallFailure(Kind.UNREACHABLE, "optimizer unreachable");
   }
 

@@ -51,7 +51,7 @@ public record OptimizerClient(Transport transport) {
             CallFailure failure = CallFailure.of(e);
             throw failure.isUnanswered()
                 ? failure.worded(
-                    "the optimizer at " + url + " does not answer: " + failure.getMessage())
+                    "the optimizer at " + url + " does not respond: " + failure.getMessage())
                 : failure;
           }
         });

@@ -55,7 +55,7 @@ public final class PlanJson {
   }
 
   static CallFailure unusable(String fault) {
-    return new CallFailure(CallFailure.Kind.UNUSABLE_ANSWER, "optimizer's answer " + fault);
+    return new CallFailure(CallFailure.Kind.UNUSABLE_ANSWER, "optimizer's response " + fault);
   }
 
   private static Plan.Origin origin(Json answer) {

@@ -43,7 +43,7 @@ class CallFailureTest {
   @MethodSource("cut")
   void aConnectionThatWasMadeAndIsGoneWasClosed(Throwable fault) {
     assertThat(CallFailure.of(fault).getMessage())
-        .isEqualTo("optimizer closed the connection without an answer");
+        .isEqualTo("optimizer closed the connection without a response");
   }
 
   static Stream<Throwable> notCut() {

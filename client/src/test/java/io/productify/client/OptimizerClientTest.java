@@ -78,7 +78,7 @@ class OptimizerClientTest {
   void anOddCountIsNoPlan(String count) {
     assertThatThrownBy(() -> plan(Json.parse("{step_seconds:15,desired:[" + count + "]}")))
         .isInstanceOf(CallFailure.class)
-        .hasMessageStartingWith("optimizer's answer has ");
+        .hasMessageStartingWith("optimizer's response has ");
   }
 
   @ParameterizedTest

@@ -164,7 +164,7 @@ class HangingOptimizerTest {
           evaluate("load", patient(scheme, server)).get(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
 
       assertThat(answer.reason())
-          .isEqualTo("optimizer closed the connection without an answer, holding 3");
+          .isEqualTo("optimizer closed the connection without a response, holding 3");
       assertThat(server.accepted().availablePermits()).isEqualTo(2);
     }
   }

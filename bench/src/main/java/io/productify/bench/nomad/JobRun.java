@@ -113,7 +113,7 @@ final class JobRun {
               .at("/applications/0/service_level");
     } catch (UncheckedIOException e) {
       // The client's result is worth printing without it.
-      return "did not answer: " + e.getCause();
+      return "did not respond: " + e.getCause();
     }
     JsonNode served = level.path("served");
     return served.isNumber()

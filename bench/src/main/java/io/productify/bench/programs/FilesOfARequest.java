@@ -124,7 +124,7 @@ record FilesOfARequest(Parts parts, Path agent) {
           .forEach(classes::add);
       return classes;
     } catch (IOException e) {
-      throw new UncheckedIOException("JaCoCo's agent does not answer", e);
+      throw new UncheckedIOException("JaCoCo's agent does not respond", e);
     }
   }
 

@@ -95,7 +95,7 @@ public final class SwarmBench {
     measure(swarm, optimizer, NODES, cycles);
     System.out.println(load + "; a new daemon for this optimizer:");
     measure(swarm, optimizer, NODES, SHORT_CYCLES);
-    System.out.println(load + "; a new daemon, and one more node that does not answer:");
+    System.out.println(load + "; a new daemon, and one more node that does not respond:");
     measure(swarm, optimizer, NODES + 1, SHORT_CYCLES);
     optimizer.kill();
     prometheus.kill();

@@ -83,7 +83,7 @@ public final class OptimizerService {
             request.replaceFirst("\\{", "{\"engine\": \"%s\",".formatted(engine)));
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("the optimizer did not answer a dry run", e);
+      throw new UncheckedIOException("the optimizer did not respond a dry run", e);
     }
   }
 

@@ -198,7 +198,7 @@ final class PrometheusProxy implements AutoCloseable {
   private static byte[] halved(byte[] body) {
     try {
       ObjectNode answer = (ObjectNode) JSON.readTree(body);
-      answer.putArray("warnings").add("store 10.0.0.2 did not answer: partial response");
+      answer.putArray("warnings").add("store 10.0.0.2 did not respond: partial response");
       for (JsonNode series : answer.at("/data/result")) {
         for (JsonNode sample : series.path("values")) {
           double value = Double.parseDouble(sample.get(1).asText());
@@ -207,7 +207,7 @@ final class PrometheusProxy implements AutoCloseable {
       }
       return JSON.writeValueAsBytes(answer);
     } catch (IOException e) {
-      throw new UncheckedIOException("Prometheus answered no JSON", e);
+      throw new UncheckedIOException("Prometheus responded with no JSON", e);
     }
   }
 

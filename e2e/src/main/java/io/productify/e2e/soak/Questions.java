@@ -122,7 +122,7 @@ final class Questions {
     try {
       return JSON.readTree(json);
     } catch (IOException e) {
-      throw new UncheckedIOException("the optimizer answered no JSON", e);
+      throw new UncheckedIOException("the optimizer responded with no JSON", e);
     }
   }
 

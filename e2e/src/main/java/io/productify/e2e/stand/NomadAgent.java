@@ -91,7 +91,7 @@ public record NomadAgent(Scene scene, HttpClient http, Map<String, String> varia
       }
       return JSON.readTree(answer.body());
     } catch (IOException e) {
-      throw new UncheckedIOException("Nomad did not answer " + path, e);
+      throw new UncheckedIOException("Nomad did not respond " + path, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);

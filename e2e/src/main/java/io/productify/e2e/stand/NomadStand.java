@@ -242,7 +242,7 @@ public final class NomadStand {
     try {
       return JSON.readTree(Http.get(optimizer.address() + path, TOKEN));
     } catch (IOException e) {
-      throw new UncheckedIOException("the optimizer did not answer " + path, e);
+      throw new UncheckedIOException("the optimizer did not respond " + path, e);
     }
   }
 }

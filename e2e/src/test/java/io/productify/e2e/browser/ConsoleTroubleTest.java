@@ -117,7 +117,7 @@ class ConsoleTroubleTest {
 
   private void theOptimizerGoesAndComesBackWithoutItsPrometheus() {
     stage.optimizer.kill();
-    browser.awaitText("#alarm", "the optimizer does not answer");
+    browser.awaitText("#alarm", "the optimizer does not respond");
     assertThat(browser.text("#headline")).as("the last state stays").contains("2 replicas");
     browser.picture("gone");
 

@@ -126,7 +126,7 @@ class FaultsTest {
     try {
       assertThat(busy.awaitEvent("OptimizerUnavailable"))
           .startsWith("Warning the optimizer at")
-          .contains("does not answer");
+          .contains("does not respond");
       cluster.api.patch(fixed.resource(), "{'spec':{'static':{'numServers':1}}}");
       fixed.awaitCondition("OptimizerUnavailable");
       busy.scale(1);

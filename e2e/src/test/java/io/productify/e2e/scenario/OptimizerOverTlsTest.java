@@ -62,7 +62,7 @@ class OptimizerOverTlsTest {
     Path key = stage.scene.write("client.key", client.keyPem());
     awaitHeld(0, NOT_TRUSTED);
     String trusting = stage.optimizerUrl() + "\noptimizer_ca_file = \"" + ca + '"';
-    awaitHeld(stage.reload(agent, trusting), "optimizer closed the connection without an answer");
+    awaitHeld(stage.reload(agent, trusting), "optimizer closed the connection without a response");
     assertThat(optimizer.authorizations()).isEmpty();
     assertThat(stage.cluster.calls(safe)).isEmpty();
 

@@ -121,7 +121,7 @@ class OptimizerServesTlsTest {
     String key = "--optimizer-client-key=" + file("client.key", client.keyPem());
 
     assertThat(planWith(trusting, cert, key).origin().engine()).isEqualTo("hold");
-    assertThatThrownBy(() -> planWith(trusting)).hasMessageContaining("does not answer");
+    assertThatThrownBy(() -> planWith(trusting)).hasMessageContaining("does not respond");
     assertThatThrownBy(() -> planWith(cert, key)).hasMessageContaining("TLS certificate");
   }
 

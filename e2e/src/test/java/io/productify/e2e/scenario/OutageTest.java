@@ -138,7 +138,7 @@ class OutageTest {
       assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
       return JSON.readTree(answer.body());
     } catch (IOException e) {
-      throw new UncheckedIOException("the optimizer did not answer", e);
+      throw new UncheckedIOException("the optimizer did not respond", e);
     }
   }
 }

@@ -196,7 +196,7 @@ final class Stage implements AutoCloseable {
       String answer = Http.get(prometheus.address() + "/api/v1/query?query=" + encoded);
       return JSON.readTree(answer).at("/data/result/0/value/1").asText();
     } catch (IOException e) {
-      throw new UncheckedIOException("Prometheus did not answer " + query, e);
+      throw new UncheckedIOException("Prometheus did not respond " + query, e);
     }
   }
 

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 class UnusableAnswerTest {
   private static final String NO_COUNTS = "{\"desired\": [], \"step_seconds\": 1}";
   private static final String NOT_A_COUNT =
-      "optimizer's answer has a desired count that is not a whole number from 0 to 100000";
+      "optimizer's response has a desired count that is not a whole number from 0 to 100000";
 
-  private static final String NOT_JSON = "optimizer's answer is not a JSON object";
+  private static final String NOT_JSON = "optimizer's response is not a JSON object";
 
   /** Answers and their mistakes. Two neighbours never have the same mistake. */
   private static Map<String, String> shapes() {
@@ -28,13 +28,13 @@ class UnusableAnswerTest {
     words.put("<!DOCTYPE html><html><title>Log in</title><form></form></html>", NOT_JSON);
     words.put(
         "{\"desired\": [0], \"step_seconds\": 1}" + " ".repeat(1024 * 1024),
-        "optimizer's answer is over 1 MB");
+        "optimizer's response is over 1 MB");
     words.put("{\"desired\": [0], \"step_sec", NOT_JSON);
     words.put(
         "{\"desired\": [0], \"step_seconds\": 0}",
-        "optimizer's answer has no positive whole step_seconds");
+        "optimizer's response has no positive whole step_seconds");
     words.put("{\"desired\": [100001], \"step_seconds\": 1}", NOT_A_COUNT);
-    words.put(NO_COUNTS, "optimizer's answer has no desired counts");
+    words.put(NO_COUNTS, "optimizer's response has no desired counts");
     return words;
   }
 
@@ -55,9 +55,9 @@ class UnusableAnswerTest {
       stage.exporter.pending(reports, 1);
       ScaleCall started = stage.awaitCount(reports, count -> count == 1);
       assertThat(started.message())
-          .contains("optimizer's answer has no desired counts, starting 1 for the demand seen");
+          .contains("optimizer's response has no desired counts, starting 1 for the demand seen");
       assertThat(started.meta().path("failure").asText())
-          .isEqualTo("optimizer's answer has no desired counts");
+          .isEqualTo("optimizer's response has no desired counts");
       agent.awaitEvaluation(reports, 0, line -> line.from() == 1);
 
       // Without demand, only the missing plan keeps the one replica.

@@ -111,7 +111,7 @@ class NodesTest {
         "an answer",
         cluster -> {
           answer.set(daemon.hook("/hooks/pre-terminate", Map.of("node_name", node)));
-          return Stream.of("is not known", "does not answer")
+          return Stream.of("is not known", "does not respond")
               .noneMatch(String.valueOf(answer.get())::contains);
         });
     return Objects.requireNonNull(answer.get());

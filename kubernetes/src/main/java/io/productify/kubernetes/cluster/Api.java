@@ -71,7 +71,7 @@ record Api(KubernetesClient client) {
       response = client.getHttpClient().sendAsync(request.build(), byte[].class).join();
     } catch (CompletionException e) {
       throw new Failure(
-          "the API server does not answer", Objects.requireNonNullElse(e.getCause(), e));
+          "the API server does not respond", Objects.requireNonNullElse(e.getCause(), e));
     }
     Json body = Json.parse(new String(ShallowJson.cut(response.body()), StandardCharsets.UTF_8));
     if (!response.isSuccessful()) {
@@ -79,7 +79,7 @@ record Api(KubernetesClient client) {
           response.code(),
           body.has("message")
               ? body.text("message")
-              : "the API server answered " + response.code());
+              : "the API server responded with " + response.code());
     }
     return body;
   }

@@ -21,7 +21,7 @@ public final class ShallowJson extends KubernetesSerialization {
     try (json) {
       return super.unmarshal(new ByteArrayInputStream(cut(json.readAllBytes())), type);
     } catch (IOException e) {
-      throw new Failure("the answer of the API server cannot be read", e);
+      throw new Failure("the response of the API server cannot be read", e);
     }
   }
 

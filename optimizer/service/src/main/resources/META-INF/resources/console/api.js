@@ -14,7 +14,7 @@ export class ApiError extends Error {
 
   static describe(status, body) {
     if (status === 0) {
-      return 'the optimizer does not answer';
+      return 'the optimizer does not respond';
     }
     const names = body.series?.length > 3 ? [...body.series.slice(0, 2), `${body.series.length - 2} more`] : body.series;
     const series = names ? ` (${names.join(', ')})` : '';

@@ -100,7 +100,7 @@ public final class HttpNomad implements NomadApi {
               : "it is unreachable",
           Objects.requireNonNullElse(e.getCause(), e));
     } catch (IOException | TimeoutException e) {
-      throw new Failure("it does not answer", e);
+      throw new Failure("it does not respond", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new Failure("the plugin stops", e);

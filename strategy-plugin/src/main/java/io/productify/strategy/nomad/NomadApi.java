@@ -25,7 +25,7 @@ public interface NomadApi {
       throw new Failure("its token is not valid, or lacks the capability " + capability);
     }
     if (!answer.succeeded()) {
-      throw new Failure("it answered %d for %s".formatted(answer.status(), path));
+      throw new Failure("it responded with %d for %s".formatted(answer.status(), path));
     }
     return answer.body();
   }

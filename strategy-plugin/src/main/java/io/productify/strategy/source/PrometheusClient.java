@@ -87,9 +87,9 @@ record PrometheusClient(SourceConfig config, Supplier<HttpClient> http) {
 
   private static String words(Throwable fault) {
     if (fault instanceof TimeoutException || fault instanceof HttpTimeoutException) {
-      return " did not answer in time";
+      return " did not respond in time";
     } else if (fault instanceof BoundedBody.TooLargeException) {
-      return " answered with over 1 MB: narrow the query";
+      return " responded with over 1 MB: narrow the query";
     } else if (fault instanceof SSLException) {
       return " was not accepted over TLS: check ca_cert";
     }

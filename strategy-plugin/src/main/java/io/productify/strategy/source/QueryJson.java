@@ -23,7 +23,7 @@ final class QueryJson {
     if (status != 200) {
       String said = text(answer.get("error"));
       throw new QueryFailedException(
-          "Prometheus answered " + status + (said.isEmpty() ? "" : ": " + said));
+          "Prometheus responded with " + status + (said.isEmpty() ? "" : ": " + said));
     }
     if (!(answer.get("data") instanceof JsonObject data)) {
       throw unreadable();
@@ -98,6 +98,6 @@ final class QueryJson {
 
   private static QueryFailedException unreadable() {
     return new QueryFailedException(
-        "the answer holds no numbers of Prometheus: check the query, and the apm block's address");
+        "the response holds no numbers of Prometheus: check the query, and the apm block's address");
   }
 }

@@ -447,8 +447,8 @@ class PluginConformanceTest {
 
       optimizer.nowAnswer(503, "{}");
       assertThat(whenItFails(patient))
-          .isEqualTo("optimizer answered 503, holding the 8 asked for * s ago, of which 4 run");
-      assertThat(whenItFails(hasty)).isEqualTo("optimizer answered 503, holding 4");
+          .isEqualTo("optimizer responded with 503, holding the 8 asked for * s ago, of which 4 run");
+      assertThat(whenItFails(hasty)).isEqualTo("optimizer responded with 503, holding 4");
     }
   }
 

@@ -56,7 +56,7 @@ class NomadGroupsTest {
     asked.add(route);
     String body = answers.get(route);
     if (SILENCE.equals(body)) {
-      throw new Failure("it does not answer");
+      throw new Failure("it does not respond");
     }
     return new Http.Answer(body == null ? 403 : 200, Json.parse(String.valueOf(body)));
   }

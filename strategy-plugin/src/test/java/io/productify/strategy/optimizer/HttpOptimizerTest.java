@@ -175,15 +175,15 @@ class HttpOptimizerTest {
     "400,'{\"error\":\"malformed_json\",\"message\":\"line 1, column 2: expected a string\"}',"
         + "'optimizer did not understand the request (400 malformed_json: line 1, column 2:"
         + " expected a string)'",
-    "404,'{\"error\":\"not_found\"}',optimizer answered 404 (not_found)",
-    "418,'{\"error\":\"not-found\"}',optimizer answered 418",
-    "418,'{\"error\":\"Teapot\"}',optimizer answered 418",
-    "418,'{\"error\":\"\"}',optimizer answered 418",
-    "418,'{\"error\":\" \"}',optimizer answered 418",
-    "418,'{\"error\":\"a\\nb\"}',optimizer answered 418",
-    "418,'{\"error\":\"unexpected EOF!\"}',optimizer answered 418",
-    "302,'',optimizer answered 302",
-    "502,<html>Bad Gateway</html>,optimizer answered 502"
+    "404,'{\"error\":\"not_found\"}',optimizer responded with 404 (not_found)",
+    "418,'{\"error\":\"not-found\"}',optimizer responded with 418",
+    "418,'{\"error\":\"Teapot\"}',optimizer responded with 418",
+    "418,'{\"error\":\"\"}',optimizer responded with 418",
+    "418,'{\"error\":\" \"}',optimizer responded with 418",
+    "418,'{\"error\":\"a\\nb\"}',optimizer responded with 418",
+    "418,'{\"error\":\"unexpected EOF!\"}',optimizer responded with 418",
+    "302,'',optimizer responded with 302",
+    "502,<html>Bad Gateway</html>,optimizer responded with 502"
   })
   void putsAnErrorIntoItsOwnWords(int status, String body, String words) throws Exception {
     try (StubOptimizer optimizer = StubOptimizer.answering(status, body)) {
@@ -197,9 +197,9 @@ class HttpOptimizerTest {
     String body = "{\"error\":\"%s\"}";
     try (StubOptimizer optimizer = StubOptimizer.answering(418, body.formatted(longest))) {
       assertThat(((Failed) askFor(optimizer, 10)).words())
-          .isEqualTo("optimizer answered 418 (" + longest + ")");
+          .isEqualTo("optimizer responded with 418 (" + longest + ")");
       optimizer.nowAnswer(418, body.formatted(longest + "a"));
-      assertThat(((Failed) askFor(optimizer, 10)).words()).isEqualTo("optimizer answered 418");
+      assertThat(((Failed) askFor(optimizer, 10)).words()).isEqualTo("optimizer responded with 418");
     }
   }
 
@@ -248,7 +248,7 @@ class HttpOptimizerTest {
     try (StubOptimizer optimizer = StubOptimizer.answering(200, body)) {
       Failed failed = (Failed) askFor(optimizer, 10);
 
-      assertThat(failed.words()).startsWith("optimizer's answer ");
+      assertThat(failed.words()).startsWith("optimizer's response ");
       assertThat(optimizer.requests()).hasSize(1);
     }
   }
@@ -301,7 +301,7 @@ class HttpOptimizerTest {
     try (StubOptimizer optimizer =
         StubOptimizer.answering(200, "{\"desired\":[3],\"step_seconds\":15}" + padding)) {
       assertThat(((Failed) askFor(optimizer, 10)).words())
-          .isEqualTo("optimizer's answer is over 1 MB");
+          .isEqualTo("optimizer's response is over 1 MB");
       assertThat(optimizer.requests()).hasSize(1);
     }
   }

@@ -98,7 +98,7 @@ class TlsFilesTest {
           .allSatisfy(
               reply ->
                   assertThat(((Failed) reply).words())
-                      .isEqualTo("optimizer closed the connection without an answer"));
+                      .isEqualTo("optimizer closed the connection without a response"));
       assertThat(optimizer.requests()).isEmpty();
     }
   }

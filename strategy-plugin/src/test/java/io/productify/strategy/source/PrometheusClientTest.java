@@ -77,7 +77,7 @@ class PrometheusClientTest {
     try (StubOptimizer server = StubOptimizer.answering(400, "{\"error\":\"parse error\"}")) {
       client = client(server.url());
       assertThatThrownBy(() -> client.query("up{", NOW, NOW).join())
-          .hasMessageEndingWith("Prometheus answered 400: parse error");
+          .hasMessageEndingWith("Prometheus responded with 400: parse error");
     }
     assertThatThrownBy(() -> client.query("up or vector(0)", NOW, NOW).join())
         .hasMessageEndingWith("is unreachable");

@@ -83,7 +83,7 @@ public final class Main {
 
   @Command(
       description =
-          "Show the labelled services once, with the optimizer's answer. Changes nothing.")
+          "Show the labelled services once, with the optimizer's response. Changes nothing.")
   void services(
       @Mixin Settings settings,
       @Option(names = "--json", description = "Print JSON.") boolean json) {

@@ -129,7 +129,7 @@ public final class EngineApi implements Docker {
             bodyOf(new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8))));
       } catch (ClosedChannelException e) {
         throw new DockerFailure(
-            "Docker at " + host + " does not answer within " + limit.toSeconds() + " s");
+            "Docker at " + host + " does not respond within " + limit.toSeconds() + " s");
       } finally {
         late.cancel(false);
       }

@@ -175,7 +175,7 @@ public final class Scraper {
         line = bytes[i] == '\n' ? 0 : line + 1;
       }
       if (line > LONGEST_LINE_BYTES || System.nanoTime() - deadline > 0) {
-        throw new IOException("the answer is too long");
+        throw new IOException("the response is too long");
       }
       return count;
     }

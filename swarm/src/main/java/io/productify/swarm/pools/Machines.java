@@ -74,7 +74,7 @@ public record Machines(
           int status = Pool.signal(pool.scaleOut());
           if (status / 100 != 2) {
             throw new Failure(
-                "Heat answered " + status + " to the request for a machine: check scale_out_url");
+                "Heat responded with " + status + " to the request for a machine: check scale_out_url");
           }
           return "a machine is requested" + again;
         });
@@ -172,7 +172,7 @@ public record Machines(
       }
     }
     if (status / 100 != 2) {
-      throw new Failure("Heat answered " + status + ": check scale_in_url");
+      throw new Failure("Heat responded with " + status + ": check scale_in_url");
     }
     return "Heat is told to remove " + victim.name();
   }

@@ -119,7 +119,7 @@ public record Pool(String name, URI scaleOut, Optional<URI> scaleIn, Duration co
     } catch (IOException e) {
       // The message of the exception may hold the signature.
       throw new Failure(
-          "Heat at " + url.getHost() + " does not answer (" + e.getClass().getSimpleName() + ")");
+          "Heat at " + url.getHost() + " does not respond (" + e.getClass().getSimpleName() + ")");
     }
   }
 }

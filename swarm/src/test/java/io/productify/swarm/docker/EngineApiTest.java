@@ -18,7 +18,7 @@ class EngineApiTest {
 
       assertThatThrownBy(docker::cluster)
           .isInstanceOf(DockerFailure.class)
-          .hasMessageEndingWith("does not answer within 1 s");
+          .hasMessageEndingWith("does not respond within 1 s");
     }
   }
 }

@@ -138,7 +138,7 @@ class MoverTest {
           case SIGTERM -> mover::stop;
           case LOST_ANSWER ->
               () -> {
-                throw new DockerFailure("Docker does not answer");
+                throw new DockerFailure("Docker does not respond");
               };
           case KILL_BEFORE, KILL_AFTER ->
               () -> {

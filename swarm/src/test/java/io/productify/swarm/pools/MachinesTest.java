@@ -140,7 +140,7 @@ class MachinesTest {
     server.answers.put(QUESTION, "{approved:true}");
     server.statuses.put("/in", 403);
 
-    assertThatThrownBy(() -> hook(true)).hasMessageContaining("Heat answered 403");
+    assertThatThrownBy(() -> hook(true)).hasMessageContaining("Heat responded with 403");
     assertThat(swarm.node("a").takesTasks()).isTrue();
     assertThatThrownBy(() -> hook(true)).hasMessageContaining("the last try");
   }

@@ -74,7 +74,7 @@ public record OptimizeRequest(
         @Nullable List<@Nullable Sample> metrics,
     @Schema(
             description =
-                "Seconds that the answer must cover. 10 if it is missing. Also read as plan_interval_seconds.")
+                "Seconds that the plan must cover. 10 if it is missing. Also read as plan_interval_seconds.")
         @JsonAlias("plan_interval_seconds")
         @Min(value = 1, message = CACHE)
         @Max(value = 3600, message = CACHE)
@@ -98,7 +98,7 @@ public record OptimizeRequest(
         @Nullable AllocationBody allocation,
     @Schema(
             description =
-                "True if a deploy has lowered the count. The last answer is then restored at once.")
+                "True if a deploy has lowered the count. The last count is then restored at once.")
         @Nullable Boolean countReset,
     @Schema(
             description =
@@ -131,7 +131,7 @@ public record OptimizeRequest(
         @Nullable ObservationBody observation,
     @Schema(
             description =
-                "Present if the answer becomes the minimum of another autoscaler. It then has no replica that only this one keeps.")
+                "Present if the count becomes the minimum of another autoscaler. It then has no replica that only this one keeps.")
         @Valid
         @Nullable AssistBody assist,
     @Schema(

@@ -69,7 +69,7 @@ public final class OptimizeResource {
   @Parameter(
       name = "explain",
       in = ParameterIn.QUERY,
-      description = "True adds every number behind the answer.",
+      description = "True adds every number behind the response.",
       schema = @Schema(type = SchemaType.BOOLEAN, defaultValue = "false"))
   @Parameter(
       name = "tail",

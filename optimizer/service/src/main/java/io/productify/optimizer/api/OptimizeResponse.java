@@ -32,7 +32,7 @@ public record OptimizeResponse(
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable CostBreakdown costBreakdown,
     @Schema(description = "The engine that planned.") String engine,
-    @Schema(description = "True if the count must stay as it is when the answer is used.")
+    @Schema(description = "True if the count must stay as it is when the response is used.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable Boolean noChange,
     @Schema(
@@ -72,10 +72,10 @@ public record OptimizeResponse(
     @Schema(description = "Facts of the reactive rules. Only for a caller that sends signals.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable RulesBody rules,
-    @Schema(description = "Forecast and whole plan. Only in the answer to a dry run.")
+    @Schema(description = "Forecast and whole plan. Only in the response to a dry run.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable AheadBody ahead,
-    @Schema(description = "Every number behind the answer. Missing unless it was asked for.")
+    @Schema(description = "Every number behind the response. Missing unless it was asked for.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable ExplanationBody explanation) {
 

@@ -80,7 +80,7 @@ public final class OutcomeResource {
   @APIResponse(responseCode = "404", description = "The path names no decision.")
   @APIResponse(responseCode = "422", description = "A count is missing or out of range.")
   public void outcome(
-      @Parameter(description = "`decision_id` of the answer") @PathParam("id") String id,
+      @Parameter(description = "`decision_id` of the response") @PathParam("id") String id,
       byte[] body) {
     OutcomeReport report = RequestReader.parse(body, OutcomeReport.class);
     List<Violation> violations = reader.violations(report);

@@ -22,7 +22,7 @@ final class UnknownReasons {
     state.answer().ifPresentOrElse(answer -> plan(answer, now, why), () -> noAnswer(why));
     if (state.load().isEmpty()) {
       String noLoad =
-          "no answer has used the load yet: the engine does not read it, or the request was late";
+          "no plan has used the load yet: the engine does not read it, or the request was late";
       List.of("service_level", "forecast_model", "replica", "series")
           .forEach(field -> why.put(field, noLoad));
     } else if (state.load().flatMap(DecisionSummary::slo).isEmpty()) {

@@ -221,7 +221,7 @@ class DecisionBeans {
           .register(meters);
     }
     Gauge.builder("pfy_decisions_store_bytes", status, s -> bytes(s, StoreSize::bytes))
-        .description("size of the store without its free pages")
+        .description("size of the database without its free pages")
         .register(meters);
     Gauge.builder("pfy_decisions_store_limit_bytes", status, s -> bytes(s, StoreSize::limitBytes))
         .description("size above which rows are deleted before their time")

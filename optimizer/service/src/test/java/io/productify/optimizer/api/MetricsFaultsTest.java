@@ -244,7 +244,7 @@ class MetricsFaultsTest {
     stub(
         LOAD,
         "pfy_total_requests",
-        withWarning(answer("matrix", load(0, at -> "250")), "one store did not answer"));
+        withWarning(answer("matrix", load(0, at -> "250")), "one store did not respond"));
     double before = corrections();
     optimize("in-part", 12)
         .statusCode(200)
@@ -281,7 +281,7 @@ class MetricsFaultsTest {
     stub(
         LOAD,
         "pfy_total_requests",
-        withWarning(answer("matrix", load(0, at -> "250")), "one store did not answer"));
+        withWarning(answer("matrix", load(0, at -> "250")), "one store did not respond"));
     optimize("modelled", 3).statusCode(200);
     given()
         .header("Authorization", "Bearer right")

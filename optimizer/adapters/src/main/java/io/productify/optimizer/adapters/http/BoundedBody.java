@@ -61,7 +61,7 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
   /** Thrown if the answer is too large. */
   public static final class TooLargeException extends RuntimeException {
     TooLargeException() {
-      super("the answer is too large, more than " + (LIMIT_BYTES >> 20) + " MB at once");
+      super("the response is too large, more than " + (LIMIT_BYTES >> 20) + " MB at once");
     }
   }
 

@@ -127,7 +127,7 @@ final class NodeApi implements AutoCloseable {
       return nodes;
     } catch (DecodeException | ClassCastException e) {
       // The cause would quote the body.
-      throw new RefusedException("the answer is not a list of nodes");
+      throw new RefusedException("the response is not a list of nodes");
     }
   }
 
@@ -155,7 +155,7 @@ final class NodeApi implements AutoCloseable {
       }
       return meta;
     } catch (DecodeException | ClassCastException e) {
-      throw new RefusedException("the answer is not a node");
+      throw new RefusedException("the response is not a node");
     }
   }
 

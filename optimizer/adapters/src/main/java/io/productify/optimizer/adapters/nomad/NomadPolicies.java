@@ -161,7 +161,7 @@ public final class NomadPolicies implements AutoCloseable {
     try {
       return JSON.readTree(body);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("the answer is not Nomad's: check NOMAD_ADDR", e);
+      throw new IllegalArgumentException("the response is not Nomad's: check NOMAD_ADDR", e);
     }
   }
 

@@ -90,7 +90,7 @@ record ConnectionMistakes(Endpoint endpoint) {
       return "; its host name is not known: check " + ADDRESS;
     }
     if (cause instanceof ConnectException) {
-      return "; nothing answers there: check that it runs, and host and port in " + ADDRESS;
+      return "; nothing responds there: check that it runs, and host and port in " + ADDRESS;
     }
     if (cause instanceof SSLException) {
       return "; TLS has failed: check https in " + ADDRESS + ", and OPTIMIZER_PROMETHEUS_CA_FILE";

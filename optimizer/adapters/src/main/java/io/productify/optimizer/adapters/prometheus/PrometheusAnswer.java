@@ -33,7 +33,7 @@ public record PrometheusAnswer(
   /** Prefix of a remark on the query, which some versions add to the warnings. */
   private static final String REMARK = "PromQL info:";
 
-  private static final String IN_PART = "Prometheus answered only in part";
+  private static final String IN_PART = "Prometheus responded only in part";
 
   /** Tells whether the answer is complete. */
   boolean whole() {
@@ -72,7 +72,7 @@ public record PrometheusAnswer(
   /** Returns the series of a complete answer; throws if it is partial. */
   List<SampleSeries> requireWhole() {
     if (!whole()) {
-      throw PrometheusClient.unusable(asked, "it answered only in part");
+      throw PrometheusClient.unusable(asked, "it responded only in part");
     }
     return series;
   }
@@ -125,7 +125,7 @@ public record PrometheusAnswer(
   static PrometheusAnswer parse(List<String> asked, boolean range, String body) {
     JsonObject root = object(body);
     if (!"success".equals(root.getValue("status"))) {
-      throw malformed("the answer does not say success");
+      throw malformed("the response does not say success");
     }
     JsonObject data = expect(JsonObject.class, root.getValue("data"), "data");
     String type = range ? "matrix" : "vector";
@@ -138,7 +138,7 @@ public record PrometheusAnswer(
     }
     List<String> warnings = warnings(root.getValue("warnings"));
     if (Boolean.TRUE.equals(root.getValue("isPartial"))) {
-      warnings.add("isPartial: a storage node of VictoriaMetrics did not answer");
+      warnings.add("isPartial: a storage node of VictoriaMetrics did not respond");
     }
     return new PrometheusAnswer(asked, series, warnings);
   }
@@ -152,7 +152,7 @@ public record PrometheusAnswer(
     try {
       return new JsonObject(body);
     } catch (DecodeException e) {
-      throw malformed("the answer is not JSON, or is cut short");
+      throw malformed("the response is not JSON, or is cut short");
     }
   }
 

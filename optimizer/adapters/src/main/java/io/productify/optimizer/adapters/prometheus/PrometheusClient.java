@@ -227,7 +227,7 @@ final class PrometheusClient implements QueryApi {
     }
     String failure =
         cause instanceof TimeoutException
-            ? "Prometheus did not answer within " + endpoint.timeoutMs() + " ms"
+            ? "Prometheus did not respond within " + endpoint.timeoutMs() + " ms"
             : "Prometheus cannot be reached";
     return new MetricsUnavailableException(
         failure
@@ -294,7 +294,7 @@ final class PrometheusClient implements QueryApi {
   /** Returns the failure of an answer that cannot be used. */
   static MetricsUnavailableException unusable(List<String> asked, @Nullable String why) {
     return new MetricsUnavailableException(
-        "Prometheus does not answer the query for " + asked.get(0) + ": " + why, asked);
+        "Prometheus does not respond to the query for " + asked.get(0) + ": " + why, asked);
   }
 
   /** Joins the failures of concurrent queries into one that names every missing series. */

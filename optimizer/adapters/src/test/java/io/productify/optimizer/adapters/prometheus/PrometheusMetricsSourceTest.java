@@ -289,7 +289,7 @@ class PrometheusMetricsSourceTest {
         failure(settings(url, Access.open(), SeriesSettings.defaults()));
     assertThat(failure)
         .hasMessageStartingWith(
-            "Prometheus cannot be reached, asked for pfy_total_requests; nothing answers there");
+            "Prometheus cannot be reached, asked for pfy_total_requests; nothing responds there");
     assertThat(failure.series()).hasSize(12).contains(MetricNames.ALLOCS_MEMORY_ALLOCATED);
     assertThat(answered).hasValue(0);
   }
@@ -313,7 +313,7 @@ class PrometheusMetricsSourceTest {
         assertThatThrownBy(() -> timers.expireUntil(Await.LIMIT, read))
             .cause()
             .isInstanceOf(MetricsUnavailableException.class)
-            .hasMessageStartingWith("Prometheus did not answer within 300000 ms");
+            .hasMessageStartingWith("Prometheus did not respond within 300000 ms");
       }
     }
   }
@@ -330,7 +330,7 @@ class PrometheusMetricsSourceTest {
   void anyOtherStatusIsUnavailable(int status, String why) {
     prometheus.everything(FakePrometheus.status(status).withBody(SECRET));
     assertThat(failure())
-        .hasMessage("Prometheus does not answer the query for pfy_total_requests: " + why);
+        .hasMessage("Prometheus does not respond to the query for pfy_total_requests: " + why);
   }
 
   @ParameterizedTest

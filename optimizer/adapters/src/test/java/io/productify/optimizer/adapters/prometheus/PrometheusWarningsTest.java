@@ -188,7 +188,7 @@ class PrometheusWarningsTest {
     assertThat(logged)
         .singleElement()
         .asString()
-        .startsWith("the newest samples cannot be read: Prometheus does not answer")
+        .startsWith("the newest samples cannot be read: Prometheus does not respond")
         .endsWith("status 503");
   }
 

@@ -66,7 +66,7 @@ public final class SimulatedPrometheus implements QueryApi {
             : Uni.createFrom()
                 .failure(
                     new MetricsUnavailableException(
-                        "Prometheus did not answer within " + timeoutMs + " ms", asked));
+                        "Prometheus did not respond within " + timeoutMs + " ms", asked));
     return millis == 0
         ? answer
         : answer.runSubscriptionOn(scheduler.after(Duration.ofMillis(Math.min(millis, timeoutMs))));

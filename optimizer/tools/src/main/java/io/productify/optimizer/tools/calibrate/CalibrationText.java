@@ -143,7 +143,7 @@ record CalibrationText(CalibrationReport report) {
         delay.ninetiethSeconds(),
         report.grid().stepSeconds(),
         serving
-            ? "until they answered requests"
+            ? "until they served requests"
             : "until they ran (the label instance does not identify replicas)");
   }
 

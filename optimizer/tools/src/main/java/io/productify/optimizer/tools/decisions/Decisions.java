@@ -60,7 +60,7 @@ public final class Decisions extends Tool {
       description = "Time zone of the times that you give and see, for example Europe/Berlin.")
   private String zone = "UTC";
 
-  @Option(names = "--json", description = "Print JSON, as GET /decisions answers.")
+  @Option(names = "--json", description = "Print JSON, as GET /decisions returns it.")
   private boolean json;
 
   @Option(

@@ -50,7 +50,7 @@ final class RemoteLog {
       return new ObjectMapper()
           .readValue(get(url, "/decisions?" + text(query), PATIENCE), DecisionsResponse.class);
     } catch (IOException e) {
-      throw new LogUnavailableException(url + " answered no decisions", e);
+      throw new LogUnavailableException(url + " returned no decisions", e);
     }
   }
 
@@ -88,7 +88,7 @@ final class RemoteLog {
       }
       if (answer.statusCode() != 200) {
         throw new LogUnavailableException(
-            "%s answered %d: %s"
+            "%s responded with %d: %s"
                 .formatted(
                     url, answer.statusCode(), new String(answer.body(), StandardCharsets.UTF_8)),
             null);

@@ -22,7 +22,7 @@ final class ShowDecision extends Tool {
   @Parameters(
       paramLabel = "ID",
       showDefaultValue = Visibility.NEVER,
-      description = "decision_id of an answer, or id from the list.")
+      description = "decision_id of a response, or id from the list.")
   private String id = "";
 
   @Mixin private final StoreOption store = new StoreOption();

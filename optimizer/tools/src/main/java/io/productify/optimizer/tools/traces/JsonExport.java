@@ -55,7 +55,7 @@ final class JsonExport {
           place.getLineNr(), place.getColumnNr());
     }
     if (samples.size() == 0) {
-      throw new Mistake("the JSON has no series: save the answer to a range query that finds one");
+      throw new Mistake("the JSON has no series: save the response to a range query that finds one");
     }
     export.times.requireEpoch();
     samples.describe(
@@ -97,14 +97,14 @@ final class JsonExport {
   private void check(JsonNode node) {
     if (node.path("status").asText().equals("error")) {
       throw new Mistake(
-          "is the answer of an error: %s", Mistake.quoted(node.path("error").asText()));
+          "is an error response: %s", Mistake.quoted(node.path("error").asText()));
     }
     if (node.path("resultType").asText().equals("vector")) {
-      throw new Mistake("is the answer to an instant query: ask /api/v1/query_range");
+      throw new Mistake("is the response to an instant query: ask /api/v1/query_range");
     }
     cloudWatch |= node.has("MetricDataResults") || node.has("Datapoints");
     if (node.hasNonNull("NextToken") || !node.path("warnings").isEmpty()) {
-      samples.warnings().add("the answer says that it is partial: export it again");
+      samples.warnings().add("the response says that it is partial: export it again");
     }
   }
 

@@ -89,8 +89,8 @@ class TraceFileTest {
         "H;0,1;60,2;120    | line 4: the row has 1 of 2 cells: the file may be cut off there",
         "H;0,1;60,2;120,\"3 | line 4: the row has 1 of 2 cells",
         "0,1,5;60,2,3      | has no header, and several columns of numbers",
-        "{\"status\":\"error\",\"error\":\"no\"} | is the answer of an error: \"no\"",
-        "{\"data\":{\"resultType\":\"vector\"}} | is the answer to an instant query",
+        "{\"status\":\"error\",\"error\":\"no\"} | is an error response: \"no\"",
+        "{\"data\":{\"resultType\":\"vector\"}} | is the response to an instant query",
         "{\"data\":{\"result\":[]}} | the JSON has no series",
         "{\"data\":{\"result\":[ | line 1, column 20: the JSON is invalid or cut off",
       })
