@@ -13,7 +13,7 @@ x-on-a-manager: &on-a-manager
 
 services:
   swarmctl:
-    image: ${IMAGES:-localhost/productify}/swarmctl:0.4.0
+    image: ${IMAGES:-localhost/productify}/swarmctl:0.5.0
     environment:
       OPTIMIZER_URL: http://optimizer:8080
       OPTIMIZER_TOKEN_FILE: /run/secrets/swarmctl_token
@@ -29,7 +29,7 @@ services:
     deploy: *on-a-manager
 
   optimizer:
-    image: ${IMAGES:-localhost/productify}/optimizer:0.4.0
+    image: ${IMAGES:-localhost/productify}/optimizer:0.5.0
     # The policy file is in the volume, where an edit acts without a restart. A changed POLICY replaces it.
     entrypoint:
       - sh
@@ -95,7 +95,7 @@ services:
     deploy: *on-a-manager
 
   cadvisor:
-    image: ${IMAGES:-localhost/productify}/cadvisor:0.4.0
+    image: ${IMAGES:-localhost/productify}/cadvisor:0.5.0
     command:
       - -docker_only
       - -housekeeping_interval=5s

@@ -39,7 +39,7 @@ job "productify-autoscaler" {
       driver = "docker"
 
       config {
-        image = "productify/nomad-autoscaler:0.4.0"
+        image = "productify/nomad-autoscaler:0.5.0"
         args  = ["agent", "-config", "${NOMAD_TASK_DIR}/agent.hcl"]
         ports = ["http"]
       }

@@ -43,7 +43,7 @@ job "productify-optimizer" {
       driver = "docker"
 
       config {
-        image           = "productify/optimizer:0.4.0"
+        image           = "productify/optimizer:0.5.0"
         ports           = ["http"]
         readonly_rootfs = true
       }
