@@ -179,7 +179,9 @@ class ChartTest {
     "ceeef472, false",
     "ceeef472, true",
     "382c7073, false",
-    "382c7073, true"
+    "382c7073, true",
+    "06ccf107, false",
+    "06ccf107, true"
   })
   void theReleasedChartIsUpgradedInPlace(String release, boolean serverSide) {
     uninstall();
