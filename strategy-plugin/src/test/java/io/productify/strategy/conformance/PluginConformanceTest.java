@@ -447,7 +447,8 @@ class PluginConformanceTest {
 
       optimizer.nowAnswer(503, "{}");
       assertThat(whenItFails(patient))
-          .isEqualTo("optimizer responded with 503, holding the 8 asked for * s ago, of which 4 run");
+          .isEqualTo(
+              "optimizer responded with 503, holding the 8 asked for * s ago, of which 4 run");
       assertThat(whenItFails(hasty)).isEqualTo("optimizer responded with 503, holding 4");
     }
   }

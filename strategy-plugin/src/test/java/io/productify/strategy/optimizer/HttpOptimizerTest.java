@@ -199,7 +199,8 @@ class HttpOptimizerTest {
       assertThat(((Failed) askFor(optimizer, 10)).words())
           .isEqualTo("optimizer responded with 418 (" + longest + ")");
       optimizer.nowAnswer(418, body.formatted(longest + "a"));
-      assertThat(((Failed) askFor(optimizer, 10)).words()).isEqualTo("optimizer responded with 418");
+      assertThat(((Failed) askFor(optimizer, 10)).words())
+          .isEqualTo("optimizer responded with 418");
     }
   }
 

@@ -74,7 +74,9 @@ public record Machines(
           int status = Pool.signal(pool.scaleOut());
           if (status / 100 != 2) {
             throw new Failure(
-                "Heat responded with " + status + " to the request for a machine: check scale_out_url");
+                "Heat responded with "
+                    + status
+                    + " to the request for a machine: check scale_out_url");
           }
           return "a machine is requested" + again;
         });

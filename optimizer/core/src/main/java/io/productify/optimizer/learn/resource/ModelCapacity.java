@@ -113,7 +113,8 @@ public record ModelCapacity(
         Stream.of(
                 Map.entry(
                     running < slots ? Limit.CACHE : Limit.SLOTS,
-                    Resource.HIGHEST_UTILIZATION * full),
+                    Math.min(
+                        Resource.HIGHEST_UTILIZATION * full, replica.utilizationWith(running))),
                 Map.entry(
                     Limit.RISE,
                     Math.max(LEAST_TARGET, full / (1 + MEAN_CHANGES_OF_A_RISE * meanChange))),

@@ -25,6 +25,9 @@ public final class ModelWindow {
   /** The load is a mean over at most this time. */
   private static final int LOAD_SECONDS = 240;
 
+  /** The time by which that mean lags a steady rise, and so does a forecast of it. */
+  public static final int LAG_SECONDS = LOAD_SECONDS / 2;
+
   /** Fewer requests tell no size, so a quiet service is averaged for longer. */
   private static final double TELLING_REQUESTS = 200;
 

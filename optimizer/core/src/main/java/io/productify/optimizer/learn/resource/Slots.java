@@ -19,10 +19,10 @@ public record Slots(double most, long times) {
   private static final int TIMES_OF_A_LIMIT = 3;
 
   /**
-   * The factor by which the limit is taken to exceed a lower bound. At the target the mean replica
-   * then still runs fewer requests than were seen, and the busiest one shows whether more fit.
+   * The factor by which the limit is taken to exceed a lower bound. The room for a rise may lie in
+   * between, or else no replica would ever get busy enough to show that more requests fit.
    */
-  private static final double BEYOND_A_LOWER_BOUND = 1.2;
+  private static final double BEYOND_A_LOWER_BOUND = 1.5;
 
   /** Adds the requests of the busiest replica at a point; {@code NaN} changes nothing. */
   Slots after(double running, boolean backlog) {

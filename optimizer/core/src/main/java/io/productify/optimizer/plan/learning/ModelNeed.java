@@ -6,6 +6,7 @@ import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.learn.resource.ModelCapacity;
+import io.productify.optimizer.learn.resource.ModelWindow;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.ModelReason;
@@ -67,7 +68,12 @@ record ModelNeed(
    */
   @Override
   public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
-    Headroom needed = headroom.atLeast(forecast::median, "the forecast");
+    int lag = ModelWindow.LAG_SECONDS / tokens.grid().stepSeconds();
+    int last = forecast.horizonSteps() - 1;
+    Headroom needed =
+        headroom.atLeast(
+            step -> Math.max(forecast.median(step), forecast.median(Math.min(last, step + lag))),
+            "the forecast");
     double tolerance = tolerance(headroom.slo());
     double present = each * (fleet.withPending() - spare.within(fleet.withPending()));
     return needed.atLeast(

@@ -168,7 +168,7 @@ class ModelCapacityTest {
         .isCloseTo(0.9 * 1600, withinPercentage(15));
   }
 
-  /** 1.2 * 64 requests run at x = 2,824 tokens/s. */
+  /** 96 requests would run at 3,000 tokens/s, where the utilization is 75 %. */
   @Test
   void aPeakOfRunningRequestsThatCameOnceIsOnlyALowerBound() {
     run(ModelCapacityTest::wave, DEMAND);
@@ -177,7 +177,8 @@ class ModelCapacityTest {
     ModelCapacity capacity = capacity(learned(any -> 0));
 
     assertThat(capacity.slots()).isEqualTo(64);
-    assertThat(capacity.tokensPerSecond()).isCloseTo(0.9 * 2824, withinPercentage(3));
+    assertThat(capacity.tokensPerSecond()).isCloseTo(2667, withinPercentage(3));
+    assertThat(capacity.full()).isCloseTo(0.75, within(0.02));
   }
 
   @Test

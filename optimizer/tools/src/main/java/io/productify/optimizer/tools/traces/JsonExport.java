@@ -55,7 +55,8 @@ final class JsonExport {
           place.getLineNr(), place.getColumnNr());
     }
     if (samples.size() == 0) {
-      throw new Mistake("the JSON has no series: save the response to a range query that finds one");
+      throw new Mistake(
+          "the JSON has no series: save the response to a range query that finds one");
     }
     export.times.requireEpoch();
     samples.describe(
@@ -96,8 +97,7 @@ final class JsonExport {
 
   private void check(JsonNode node) {
     if (node.path("status").asText().equals("error")) {
-      throw new Mistake(
-          "is an error response: %s", Mistake.quoted(node.path("error").asText()));
+      throw new Mistake("is an error response: %s", Mistake.quoted(node.path("error").asText()));
     }
     if (node.path("resultType").asText().equals("vector")) {
       throw new Mistake("is the response to an instant query: ask /api/v1/query_range");
