@@ -175,14 +175,14 @@ class RealModelServersTest {
   @ParameterizedTest
   @CsvSource({"vllm:chat, 10000", "sglang:chat, 10000", "vllm:queued, 20000"})
   void theHistoryIsInTheTokensThatArrived(String load, double tokens) {
-    assertThat(history(load)).containsOnly(new double[] {tokens}, within(1e-3));
+    assertThat(history(load, 3)).containsOnly(new double[] {tokens}, within(1e-3));
   }
 
-  private static double[] history(String load) {
+  private static double[] history(String load, int points) {
     try (PrometheusMetricsSource source =
         SimulatedService.source(prometheus, vertx, SeriesSettings.defaults())) {
       return source
-          .history(target(load), TimeGrid.endingAt(Pipelines.NOW, 300, 3))
+          .history(target(load), TimeGrid.endingAt(Pipelines.NOW, 300, points))
           .toCompletableFuture()
           .join()
           .column(Series.REQUEST_RATE)
@@ -229,7 +229,16 @@ class RealModelServersTest {
   @Test
   void theColdCacheOfANewReplicaIsNoLoadNowOrInTheHistory() {
     assertThat(plan("vllm:grown", Map.of()).reason()).contains("12500 tokens/s now");
-    assertThat(history("vllm:grown")[2]).isCloseTo(12_500, within(1e-3));
+    assertThat(history("vllm:grown", 3)[2]).isCloseTo(12_500, within(1e-3));
+  }
+
+  @Test
+  void aLongHistoryIsJoinedFromItsPartsInOrder() {
+    double[] tokens = history("vllm:chat", 600);
+
+    assertThat(tokens).hasSize(600);
+    assertThat(tokens[300]).isNaN();
+    assertThat(tokens[599]).isCloseTo(10_000, within(1e-3));
   }
 
   @Test

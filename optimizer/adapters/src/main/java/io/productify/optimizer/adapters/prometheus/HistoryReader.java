@@ -3,6 +3,7 @@ package io.productify.optimizer.adapters.prometheus;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
+import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +25,7 @@ final class HistoryReader {
   private static final String REPORTING = "reporting";
   private static final String RESPONSE_TIME = "response time";
   private static final double JUMP = 1.1;
+  private static final int PART_POINTS = 288;
 
   private final BackgroundClient background;
   private final Rhythms rhythms;
@@ -56,11 +58,30 @@ final class HistoryReader {
     Optional<ModelQueries> model = ModelQueries.of(load.queries(dialect));
     Uni<double[]> read =
         model.isPresent()
-            ? client
-                .range(model.get().load().counterNames(), model.get().arrivingTokens(span), grid)
-                .map(answer -> SampleSeries.sum(answer.requireWhole(), grid))
+            ? ofModelServers(client, model.get(), grid, span)
             : read(client, load, grid, dialect);
     return read.map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)));
+  }
+
+  /**
+   * Reads in parts. Each point of this query costs Prometheus as much as there are replicas in the
+   * whole range, and a busy autoscaler replaces thousands of them in a week.
+   */
+  private static Uni<double[]> ofModelServers(
+      QueryApi client, ModelQueries model, TimeGrid grid, int span) {
+    String query = model.arrivingTokens(span);
+    return Multi.createFrom()
+        .range(0, (grid.length() + PART_POINTS - 1) / PART_POINTS)
+        .map(i -> grid.part(i * PART_POINTS, Math.min(grid.length(), (i + 1) * PART_POINTS)))
+        .onItem()
+        .transformToUniAndConcatenate(
+            part ->
+                client
+                    .range(model.load().counterNames(), query, part)
+                    .map(answer -> SampleSeries.sum(answer.requireWhole(), part)))
+        .collect()
+        .asList()
+        .map(parts -> parts.stream().flatMapToDouble(Arrays::stream).toArray());
   }
 
   static Uni<double[]> read(QueryApi client, Load asked, TimeGrid grid, Dialect dialect) {

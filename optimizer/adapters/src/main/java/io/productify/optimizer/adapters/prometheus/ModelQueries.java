@@ -16,9 +16,6 @@ import java.util.function.Function;
 /** The queries for the tokens and the batches of model servers, and their reading. */
 record ModelQueries(SourceQueries load) {
 
-  /** The prefix cache of a replica is taken to be warm at this age. */
-  private static final int WARM_UP_SECONDS = 900;
-
   /** Returns those of a load; empty unless its source is a model server. */
   static Optional<ModelQueries> of(LoadQueries load) {
     return load instanceof SourceQueries queries && queries.source().model().isPresent()
@@ -103,7 +100,7 @@ record ModelQueries(SourceQueries load) {
                                         .formatted(
                                             PromQl.selector(
                                                 model(each).running().where(each.matchers())),
-                                            WARM_UP_SECONDS)))));
+                                            ModelSeries.WARM_UP_SECONDS)))));
   }
 
   /**

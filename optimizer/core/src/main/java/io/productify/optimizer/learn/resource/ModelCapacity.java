@@ -41,7 +41,7 @@ public record ModelCapacity(
   private static final double LATE_AT_THE_TARGET = 2;
 
   /** A load seldom rises by more than so many of its mean changes: about three deviations. */
-  private static final double MEAN_CHANGES_OF_A_RISE = 4;
+  private static final double MEAN_CHANGES_OF_A_RISE = 3.5;
 
   /** The cause of the target. */
   public enum Limit {
@@ -139,6 +139,11 @@ public record ModelCapacity(
     double factor = seen.factor(allowed);
     double idleSlack = replica.slack(0, objective.seconds());
     return new Lateness(factor * idleSlack, seen.shareAt(idleSlack, factor), allowed);
+  }
+
+  /** Returns the capacity as a share of the load at which a queue grows. */
+  public double usedShare() {
+    return gpu.target() / full;
   }
 
   public double tokensPerSecond() {

@@ -27,6 +27,9 @@ public record ModelSeries(
     Optional<Selector> cache,
     Optional<Selector> rejected,
     double firstTokenSeconds) {
+  /** The prefix cache of a replica is taken to be warm at this age. */
+  public static final int WARM_UP_SECONDS = 900;
+
   public ModelSeries {
     if (!(firstTokenSeconds > 0 && Double.isFinite(firstTokenSeconds))) {
       throw new IllegalArgumentException(

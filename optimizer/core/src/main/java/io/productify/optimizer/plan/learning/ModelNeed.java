@@ -8,6 +8,7 @@ import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.learn.resource.ModelCapacity;
 import io.productify.optimizer.learn.resource.ModelWindow;
 import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.source.ModelSeries;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.ModelReason;
 import io.productify.optimizer.plan.reason.Sized;
@@ -64,15 +65,18 @@ record ModelNeed(
   /**
    * The target utilization has the room for a rise, so the headroom rule that serves is often one
    * that only follows the newest load. A model server starts too slowly to catch up with a daily
-   * rise that way.
+   * rise that way. So it is requested for the forecast, early enough for the lag of the mean load,
+   * and to fill its prefix cache.
    */
   @Override
   public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
-    int lag = ModelWindow.LAG_SECONDS / tokens.grid().stepSeconds();
+    int ahead =
+        (int) (ModelWindow.LAG_SECONDS + hitRate * ModelSeries.WARM_UP_SECONDS)
+            / tokens.grid().stepSeconds();
     int last = forecast.horizonSteps() - 1;
     Headroom needed =
         headroom.atLeast(
-            step -> Math.max(forecast.median(step), forecast.median(Math.min(last, step + lag))),
+            step -> Math.max(forecast.median(step), forecast.median(Math.min(last, step + ahead))),
             "the forecast");
     double tolerance = tolerance(headroom.slo());
     double present = each * (fleet.withPending() - spare.within(fleet.withPending()));

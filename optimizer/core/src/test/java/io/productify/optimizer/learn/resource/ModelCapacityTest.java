@@ -184,12 +184,12 @@ class ModelCapacityTest {
   @Test
   void aLoadThatChangesMuchWhileAReplicaStartsLeavesRoomForARise() {
     run(ModelCapacityTest::wave, DEMAND);
-    meanChange = 0.125;
+    meanChange = 0.2;
 
     ModelCapacity capacity = capacity(learned(any -> 0));
 
     assertThat(capacity.limit()).isEqualTo(ModelCapacity.Limit.RISE);
-    assertThat(capacity.tokensPerSecond()).isCloseTo(2667 / 1.5, withinPercentage(5));
+    assertThat(capacity.tokensPerSecond()).isCloseTo(2667 / 1.7, withinPercentage(5));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.productify.optimizer.simulation.service;
 
+import io.productify.optimizer.load.source.ModelSeries;
 import io.productify.optimizer.simulation.service.ModelProfile.Lengths;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,9 +13,6 @@ import java.util.PriorityQueue;
  * and fills the rest of its batch with parts of prompts, in the order of their arrival.
  */
 final class ModelReplica {
-
-  /** The queries leave a younger replica out of the hit rate of warm caches. */
-  private static final int NEW_SECONDS = 900;
 
   private record Request(double sentAt, Lengths lengths) {}
 
@@ -133,7 +131,7 @@ final class ModelReplica {
       int computed = uncachedTokens(read);
       int prompt = read.lengths().prompt();
       counters.firstToken(busyUntil - read.sentAt(), computed);
-      counters.cached(prompt - computed, prompt, busyUntil - readyAt < NEW_SECONDS);
+      counters.cached(prompt - computed, prompt, busyUntil - readyAt < ModelSeries.WARM_UP_SECONDS);
       responses.add(new Response(iterations + read.lengths().answer() - 1, read.lengths()));
     }
   }
