@@ -15,14 +15,14 @@ public record Slots(double most, long times) {
 
   static final Slots UNKNOWN = new Slots(0, 0);
 
-  /** By chance, a peak is more often exceeded than reached again. */
-  private static final int TIMES_OF_A_LIMIT = 3;
+  /** A steady load repeats its peak a few times by chance. */
+  private static final int TIMES_OF_A_LIMIT = 10;
 
   /**
    * The factor by which the limit is taken to exceed a lower bound. The room for a rise may lie in
    * between, or else no replica would ever get busy enough to show that more requests fit.
    */
-  private static final double BEYOND_A_LOWER_BOUND = 1.5;
+  private static final double BEYOND_A_LOWER_BOUND = 1.3;
 
   /** Adds the requests of the busiest replica at a point; {@code NaN} changes nothing. */
   Slots after(double running, boolean backlog) {

@@ -60,7 +60,7 @@ class ModelCapacityTest {
     set(Series.READY_REPLICAS, i -> REPLICAS);
     set(Series.WAITING_REQUESTS, i -> 0);
     set(Series.RESPONSE_TIME, i -> 0.4);
-    set(Series.MOST_RUNNING, i -> i % 50 == 7 ? 64 : 20);
+    set(Series.MOST_RUNNING, i -> i % 20 == 7 ? 64 : 20);
   }
 
   private double[] column(Series series) {
@@ -168,7 +168,7 @@ class ModelCapacityTest {
         .isCloseTo(0.9 * 1600, withinPercentage(15));
   }
 
-  /** 96 requests would run at 3,000 tokens/s, where the utilization is 75 %. */
+  /** 1.3 * 64 requests would run at 2,889 tokens/s, where the utilization is 72 %. */
   @Test
   void aPeakOfRunningRequestsThatCameOnceIsOnlyALowerBound() {
     run(ModelCapacityTest::wave, DEMAND);
@@ -177,8 +177,8 @@ class ModelCapacityTest {
     ModelCapacity capacity = capacity(learned(any -> 0));
 
     assertThat(capacity.slots()).isEqualTo(64);
-    assertThat(capacity.tokensPerSecond()).isCloseTo(2667, withinPercentage(3));
-    assertThat(capacity.full()).isCloseTo(0.75, within(0.02));
+    assertThat(capacity.tokensPerSecond()).isCloseTo(0.9 * 2889, withinPercentage(3));
+    assertThat(capacity.full()).isCloseTo(0.72, within(0.02));
   }
 
   @Test
