@@ -141,11 +141,6 @@ public record ModelCapacity(
     return new Lateness(factor * idleSlack, seen.shareAt(idleSlack, factor), allowed);
   }
 
-  /** Returns the capacity as a share of the load at which a queue grows. */
-  public double usedShare() {
-    return gpu.target() / full;
-  }
-
   public double tokensPerSecond() {
     return gpu.rateAt(gpu.target());
   }

@@ -19,10 +19,10 @@ public record Slots(double most, long times) {
   private static final int TIMES_OF_A_LIMIT = 10;
 
   /**
-   * The factor by which the limit is taken to exceed a lower bound. The room for a rise may lie in
-   * between, or else no replica would ever get busy enough to show that more requests fit.
+   * The limit is taken to exceed a lower bound by so many deviations of a Poisson count. The room
+   * for a rise may lie in between, or else no replica would get busy enough to show that more fit.
    */
-  private static final double BEYOND_A_LOWER_BOUND = 1.3;
+  private static final double BEYOND_A_LOWER_BOUND = 1.25;
 
   /** Adds the requests of the busiest replica at a point; {@code NaN} changes nothing. */
   Slots after(double running, boolean backlog) {
@@ -37,7 +37,7 @@ public record Slots(double most, long times) {
 
   /** Returns the number from which requests are expected to wait. */
   double limit() {
-    return times < TIMES_OF_A_LIMIT ? BEYOND_A_LOWER_BOUND * most : most;
+    return times < TIMES_OF_A_LIMIT ? most + BEYOND_A_LOWER_BOUND * Math.sqrt(most) : most;
   }
 
   Slots exchange(Checkpoint state) {

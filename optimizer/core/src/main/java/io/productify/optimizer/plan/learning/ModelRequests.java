@@ -191,7 +191,7 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
                     .map(seen -> booking(read, seen, need, backlog)),
                 capacity.<DoubleUnaryOperator>map(known -> known::avoidableShare),
                 false,
-                capacity.map(ModelCapacity::usedShare).orElse(1.0),
+                1,
                 DoubleUnaryOperator.identity(),
                 Optional.empty())),
         new Lesson.Remarks(

@@ -168,7 +168,7 @@ class ModelCapacityTest {
         .isCloseTo(0.9 * 1600, withinPercentage(15));
   }
 
-  /** 1.3 * 64 requests would run at 2,889 tokens/s, where the utilization is 72 %. */
+  /** Ten more requests would run at 2,792 tokens/s, where the utilization is 70 %. */
   @Test
   void aPeakOfRunningRequestsThatCameOnceIsOnlyALowerBound() {
     run(ModelCapacityTest::wave, DEMAND);
@@ -177,8 +177,8 @@ class ModelCapacityTest {
     ModelCapacity capacity = capacity(learned(any -> 0));
 
     assertThat(capacity.slots()).isEqualTo(64);
-    assertThat(capacity.tokensPerSecond()).isCloseTo(0.9 * 2889, withinPercentage(3));
-    assertThat(capacity.full()).isCloseTo(0.72, within(0.02));
+    assertThat(capacity.tokensPerSecond()).isCloseTo(0.9 * 2792, withinPercentage(3));
+    assertThat(capacity.full()).isCloseTo(0.7, within(0.02));
   }
 
   @Test
