@@ -167,7 +167,7 @@ class PrometheusWarningsTest {
     assertThat(logged)
         .containsExactly(
             "The long history cannot be read, the last one stays in use: Prometheus does not"
-                + " answer the query for pfy_total_requests: status 503");
+                + " respond to the query for pfy_total_requests: status 503");
   }
 
   @Test
