@@ -33,6 +33,7 @@ record ModelNeed(
     MetricsWindow window)
     implements Need {
 
+  /** The default tolerance of an HPA. The need varies by about this much from noise alone. */
   private static final double LEAST_TOLERANCE = 0.1;
 
   /** The share of the error budget below which further cold starts would endanger the SLO. */
