@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.load.TimeGrid;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LoadHistoryTest {
@@ -18,6 +20,18 @@ class LoadHistoryTest {
     assertThat(history.length()).isEqualTo(3);
     assertThat(history.stepSeconds()).isEqualTo(300);
     assertThat(history.isEmpty()).isFalse();
+  }
+
+  /** The load is 10 in one hour and 30 in the next. */
+  @Test
+  void theMeanChangeIsAShareOfTheLoadAndNeedsADay() {
+    double[] rates = IntStream.range(0, 49).mapToDouble(hour -> hour % 2 == 0 ? 10 : 30).toArray();
+    LoadHistory days = new LoadHistory(new TimeGrid(0, 3600, 49), rates);
+    LoadHistory hours = new LoadHistory(new TimeGrid(0, 3600, 23), Arrays.copyOf(rates, 23));
+
+    assertThat(days.meanChangeWithin(3600)).isEqualTo(1);
+    assertThat(days.meanChangeWithin(7200)).isZero();
+    assertThat(hours.meanChangeWithin(3600)).isZero();
   }
 
   @Test

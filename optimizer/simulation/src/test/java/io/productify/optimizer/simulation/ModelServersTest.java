@@ -59,6 +59,20 @@ class ModelServersTest {
     assertThat(hours.lastDecision().reason()).contains("too long to be on time");
   }
 
+  /** Their late first tokens spend the error budget, which must not ask for more headroom. */
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void promptsThatAreTooLongLeaveTheCountAtRest(long seed) {
+    Run run = chat(seed).start();
+    run.play("1h");
+    int settled = run.play("2h", Fault.LONGER_PROMPTS.of(2.5)).lastCount();
+
+    Timeline hours = run.play("4h");
+
+    assertThat(Collections.max(hours.counts())).as("%s", hours).isLessThanOrEqualTo(settled);
+    assertThat(hours.changes()).as("%s", hours).isLessThanOrEqualTo(2);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"0", "2"})
   void theNoiseOfArrivalsChangesNoCount(String spare) {

@@ -146,20 +146,16 @@ public record ModelCapacity(
   }
 
   /**
-   * Returns the part of the late first tokens that counts against the replicas. It is below 1 where
-   * the target itself misses the SLO, because headroom must not chase prompts that are too long.
-   */
-  public double avoidablePart() {
-    return Math.min(1, LATE_AT_THE_TARGET * late.allowed() / late.at(gpu.target()));
-  }
-
-  /**
-   * Returns the share of first tokens that more replicas would have brought on time, at a multiple
-   * of the capacity.
+   * Returns the share of first tokens that are late for lack of replicas, at a multiple of the
+   * capacity. If no count meets the SLO, only a queue counts, because headroom must not chase
+   * prompts that are too long.
    */
   public double avoidableShare(double fullness) {
     double utilization = fullness * gpu.target();
     // A queue makes every first token late, and not only those beyond the capacity.
-    return utilization > full ? 1 : avoidablePart() * late.at(utilization);
+    if (utilization > full) {
+      return 1;
+    }
+    return late.isOutOfReach() ? 0 : late.at(utilization);
   }
 }

@@ -36,6 +36,12 @@ record ModelNeed(
   /** The default tolerance of an HPA. The need varies by about this much from noise alone. */
   private static final double LEAST_TOLERANCE = 0.1;
 
+  /**
+   * Where prompts are too long for the SLO, following the load closely gains nothing. At the least
+   * tolerance, a fleet of twenty then changed about 90 times a day.
+   */
+  private static final double TOLERANCE_WITH_LONG_PROMPTS = 0.5;
+
   /** The share of the error budget below which further cold starts would endanger the SLO. */
   private static final double LOW_BUDGET = 0.5;
 
@@ -82,15 +88,25 @@ record ModelNeed(
     double tolerance = tolerance(headroom.slo());
     double present = each * (fleet.withPending() - spare.within(fleet.withPending()));
     return needed.atLeast(
-        step -> {
-          double load = needed.requestsPerSecond()[step];
-          if (load > present - each) {
-            return load;
-          }
-          // A scale-down ends in the middle of the tolerance, so that the next one is not near.
-          return present - each < (1 + tolerance) * load ? present : (1 + tolerance / 2) * load;
-        },
+        step -> withTolerance(needed.requestsPerSecond()[step], present, tolerance),
         "a load that may return, and replicas that are costly to start");
+  }
+
+  /**
+   * Returns the load to plan for, such that the next change is not near. A scale-up adds at least
+   * half of the least tolerance, and a scale-down ends in the middle of the whole one.
+   *
+   * @param present the tokens per second that the present replicas compute
+   */
+  private double withTolerance(double load, double present, double tolerance) {
+    if (load > present) {
+      return Math.max(
+          load, each * (double) Math.round((1 + leastTolerance() / 2) * present / each));
+    }
+    if (load > present - each) {
+      return load;
+    }
+    return present - each < (1 + tolerance) * load ? present : (1 + tolerance / 2) * load;
   }
 
   /**
@@ -100,8 +116,17 @@ record ModelNeed(
    */
   private double tolerance(SloStatus slo) {
     return Math.max(
-        LEAST_TOLERANCE,
+        leastTolerance(),
         slo.budgetLeft() < LOW_BUDGET ? Math.min(1, hitRate / (1 - hitRate)) : hitRate / 2);
+  }
+
+  private double leastTolerance() {
+    return hasTooLongPrompts() ? TOLERANCE_WITH_LONG_PROMPTS : LEAST_TOLERANCE;
+  }
+
+  /** Tells whether the prompts are so long that no count meets the SLO. */
+  boolean hasTooLongPrompts() {
+    return model.filter(known -> known.late().isOutOfReach()).isPresent();
   }
 
   @Override

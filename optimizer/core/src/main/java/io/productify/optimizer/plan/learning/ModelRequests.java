@@ -208,9 +208,7 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
 
   /** Prompts that are too long spend the error budget, but ask for no margin. */
   private static Booking booking(Read read, Counted seen, ModelNeed need, boolean backlog) {
-    double lost =
-        seen.late
-            * need.model().filter(any -> !backlog).map(ModelCapacity::avoidablePart).orElse(1.0);
+    double lost = need.hasTooLongPrompts() && !backlog ? 0 : seen.late;
     TimeGrid grid = read.window.grid();
     return new Booking(
         grid.endEpochSecond() - grid.stepSeconds(),

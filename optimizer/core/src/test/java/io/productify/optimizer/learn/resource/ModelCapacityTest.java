@@ -152,7 +152,8 @@ class ModelCapacityTest {
 
     assertThat(capacity.late().isOutOfReach()).isTrue();
     assertThat(capacity.limit()).isEqualTo(ModelCapacity.Limit.SLOTS);
-    assertThat(capacity.avoidableShare(1)).isCloseTo(0.02, within(1e-9));
+    assertThat(capacity.avoidableShare(1)).isZero();
+    assertThat(capacity.avoidableShare(1.2)).as("with a queue").isEqualTo(1);
   }
 
   @Test
