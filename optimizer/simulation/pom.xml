@@ -59,4 +59,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- The quick scenarios alone end before the second compiler pays off. -->
+      <id>quick</id>
+      <properties>
+        <calculating.jvm>-Xms1g ${test.jvm}</calculating.jvm>
+      </properties>
+    </profile>
+  </profiles>
 </project>
