@@ -93,8 +93,9 @@ record ModelNeed(
   }
 
   /**
-   * Returns the load to plan for, such that the next change is not near. A scale-up adds at least
-   * half of the least tolerance, and a scale-down ends in the middle of the whole one.
+   * Returns the load to plan for. Each change leaves some room, so that noise does not cause the
+   * next one at once: a scale-up adds at least half of {@link #leastTolerance}, and a scale-down
+   * keeps half of the tolerance.
    *
    * @param present the tokens per second that the present replicas compute
    */

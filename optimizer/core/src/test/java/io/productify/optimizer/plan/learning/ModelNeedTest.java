@@ -6,6 +6,9 @@ import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.learn.headroom.Headroom;
 import io.productify.optimizer.learn.headroom.SloStatus;
+import io.productify.optimizer.learn.resource.FirstTokenTarget;
+import io.productify.optimizer.learn.resource.ModelCapacity;
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.plan.engine.Fleet;
@@ -35,12 +38,14 @@ class ModelNeedTest {
         0);
   }
 
-  private static int[] counts(Headroom headroom, Forecast forecast, double hitRate, int running) {
+  private Optional<ModelCapacity> model = Optional.empty();
+
+  private int[] counts(Headroom headroom, Forecast forecast, double hitRate, int running) {
     ModelNeed need =
         new ModelNeed(
             new LoadWindow(GRID, new double[] {1}),
             1,
-            Optional.empty(),
+            model,
             hitRate,
             SpareReplicas.NONE,
             new MetricsWindow(GRID, Map.of()));
@@ -70,6 +75,24 @@ class ModelNeedTest {
     assertThat(counts(headroom, headroom.forecast(), hitRate, running))
         .as(claim)
         .containsOnly(count);
+  }
+
+  /** Four first tokens in a hundred are late at an idle replica, and the SLO allows one. */
+  @ParameterizedTest
+  @CsvSource({"20, 20", "13, 20", "12, 15", "20.1, 25"})
+  void withPromptsThatAreTooLongTwentyReplicasChangeOnlyInLargeSteps(double load, int count) {
+    model =
+        Optional.of(
+            new ModelCapacity(
+                Resource.of("GPU", 1, 0.5, new Resource.Demand(0.5, 0)),
+                ModelCapacity.Limit.SLOTS,
+                0.7,
+                64,
+                new ModelCapacity.Lateness(4, 0.04, 0.01),
+                new FirstTokenTarget(0.7, 0)));
+    Headroom headroom = headroom(step -> load, 0);
+
+    assertThat(counts(headroom, headroom.forecast(), 0, 20)).containsOnly(count);
   }
 
   /** The mean load lags by two minutes, and a cache that always hits is filled in fifteen. */
