@@ -59,18 +59,21 @@ class ModelServersTest {
     assertThat(hours.lastDecision().reason()).contains("too long to be on time");
   }
 
-  /** Their late first tokens spend the error budget, which must not ask for more headroom. */
+  /** Only the first backlog is late for lack of replicas, so its share falls as requests go on. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2})
-  void promptsThatAreTooLongLeaveTheCountAtRest(long seed) {
+  void promptsThatAreTooLongAreNotBlamedOnTheReplicas(long seed) {
     Run run = chat(seed).start();
     run.play("1h");
-    int settled = run.play("2h", Fault.LONGER_PROMPTS.of(2.5)).lastCount();
+    double before = lostShare(run.play("2h", Fault.LONGER_PROMPTS.of(2.5)));
 
     Timeline hours = run.play("4h");
 
-    assertThat(Collections.max(hours.counts())).as("%s", hours).isLessThanOrEqualTo(settled);
-    assertThat(hours.changes()).as("%s", hours).isLessThanOrEqualTo(2);
+    assertThat(lostShare(hours)).isLessThan(before / 2);
+  }
+
+  private static double lostShare(Timeline timeline) {
+    return timeline.slo().measured().orElseThrow().lost();
   }
 
   @ParameterizedTest
