@@ -9,6 +9,7 @@ import io.productify.optimizer.load.Series;
 import io.productify.optimizer.plan.demand.DemandModel.Levels;
 import io.productify.optimizer.plan.learning.Lesson;
 import io.productify.optimizer.plan.learning.LoadKind;
+import io.productify.optimizer.plan.learning.ResourceReadings;
 import java.util.Set;
 
 /**
@@ -18,6 +19,7 @@ import java.util.Set;
  * @param levels current values of the other series that add to the demand
  * @param present the series that Prometheus has
  * @param evidence what the kind of the load has read beside it
+ * @param resources the replicas' own series beside counted requests
  * @param objectives latency and error budget of the team
  */
 public record CollectedLoad(
@@ -26,6 +28,7 @@ public record CollectedLoad(
     Allocation allocation,
     Set<Series> present,
     LoadKind.Evidence evidence,
+    ResourceReadings resources,
     Objectives objectives) {
 
   /**
@@ -47,11 +50,13 @@ public record CollectedLoad(
         allocation,
         present,
         evidence,
+        resources,
         objectives);
   }
 
   /** Returns this load with further defects. */
   CollectedLoad with(DataQuality further) {
-    return new CollectedLoad(load.with(further), levels, allocation, present, evidence, objectives);
+    return new CollectedLoad(
+        load.with(further), levels, allocation, present, evidence, resources, objectives);
   }
 }

@@ -90,7 +90,11 @@ public record Decision(
                     Reason.forPlan(
                             expected, guarded, plan, limits.request().counts().limits().min())
                         + Reason.spare(context.parameters().spareReplicas(), problem, plan)
-                        + order.text())
+                        + order.text()
+                        + new UnstatedLimit(limits.request(), asked, expected, problem, served)
+                            .advice()
+                            .map("; "::concat)
+                            .orElse(""))
             .orElseGet(
                 () ->
                     Reason.withoutLoad(context.request().counts().current(), plan)
@@ -235,6 +239,14 @@ public record Decision(
   /** Returns the capacity of a replica, if it is learned. */
   public Optional<Capacity> capacity() {
     return load.flatMap(expected -> expected.lesson().need().capacity());
+  }
+
+  /** Returns what a limit would save; empty if the policy states one, or none would save. */
+  public Optional<String> advice() {
+    return load.flatMap(
+        expected ->
+            problem.flatMap(
+                posed -> new UnstatedLimit(request, parameters, expected, posed, served).advice()));
   }
 
   /** Returns the backlog, if the load is a queue. */

@@ -83,6 +83,9 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     }
   }
 
+  /** All that is read beside the load. */
+  private record Beside(LoadKind.Evidence evidence, ResourceReadings resources) {}
+
   private record LoadReading(CollectedLoad load, Measurements next) {}
 
   /** Returns a context with the defaults that only the source of its load knows. */
@@ -209,10 +212,11 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
                     read.reading(),
                     responseTimes(context, read),
                     further(context, state, read, resources))
+                .thenCombine(resources, Beside::new)
                 .thenCompose(
-                    evidence ->
+                    beside ->
                         past.thenCombine(
-                            objectives, (known, own) -> measured(read, evidence, known, own))));
+                            objectives, (known, own) -> measured(read, beside, known, own))));
   }
 
   /**
@@ -316,7 +320,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
   }
 
   private LoadReading measured(
-      Admitted read, LoadKind.Evidence evidence, ForecastTask.Past past, Objectives objectives) {
+      Admitted read, Beside beside, ForecastTask.Past past, Objectives objectives) {
     ScalingTarget target = read.query().target();
     MetricsWindow window = read.reading().window();
     double[] samples = window.column(Series.REQUEST_RATE).orElseThrow();
@@ -340,7 +344,8 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             Levels.of(window, baselineSeconds(read)),
             read.reading().allocation().or(read.next()::size).orElse(defaults.allocation()),
             read.present(),
-            evidence,
+            beside.evidence(),
+            beside.resources(),
             objectives),
         read.next().with(target, objectives.learned()));
   }

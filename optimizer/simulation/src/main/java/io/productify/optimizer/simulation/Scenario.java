@@ -72,7 +72,8 @@ public final class Scenario {
   private static final int STEP_SECONDS = 15;
   private static final int PLAN_SECONDS = 30;
   private static final double FIRST_TOKEN_SECONDS = 2.5;
-  private static final int COARSE_STEP_SECONDS = 60;
+  private static final double LOAD_TESTED_SHARE = 0.9;
+private static final int COARSE_STEP_SECONDS = 60;
   private static final int COARSE_STEPS = 30 * 1440;
 
   private final List<Event> events = new ArrayList<>();
@@ -91,6 +92,7 @@ public final class Scenario {
   private boolean nomad = true;
   private boolean deployments;
   private boolean hybrid;
+private boolean loadTested;
   private boolean byCpu;
   private int replicasOfANode = 1;
   private int nodeSeconds;
@@ -247,6 +249,12 @@ public final class Scenario {
     return this;
   }
 
+  /** Lets the policy state the rate of a load test: 90 % of that of a full replica at the start. */
+  public Scenario loadTested() {
+    loadTested = true;
+    return this;
+  }
+
   /** Gives the decisions to the state and the listeners of a running service. */
   public Scenario observedBy(Committer committer) {
     committers = store -> committer;
@@ -270,6 +278,13 @@ public final class Scenario {
         .map(millis -> millis.doubleValue() / 1000);
   }
 
+  /** Tells whether the policy limits the load of a replica. */
+  public boolean statesALimit() {
+    return policy.containsKey(Parameter.REQUESTS_PER_SECOND_PER_REPLICA)
+        || policy.containsKey(Parameter.CONCURRENCY_PER_REPLICA)
+        || policy.containsKey(Parameter.MAX_CPU_UTILIZATION);
+  }
+
   public Limits limits() {
     return limits;
   }
@@ -280,6 +295,9 @@ public final class Scenario {
 
   /** Plays the history, and hands the service to the optimizer. */
   public Run start() {
+    if (loadTested) {
+      policy.putIfAbsent(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, LOAD_TESTED_SHARE * profile.throughput());
+    }
     Events all = new Events(origin(), events);
     SimulatedService service = simulated(all);
     Installation installation =

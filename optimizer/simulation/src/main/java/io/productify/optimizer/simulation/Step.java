@@ -35,7 +35,7 @@ public record Step(
         .map(load -> load.lesson().next())
         .map(
             learned ->
-                learned.capacity().trialReplicas(0) > 0
+                learned.capacity().isTrying()
                     || learned.pool().full().test().replicas() > 0);
   }
 }

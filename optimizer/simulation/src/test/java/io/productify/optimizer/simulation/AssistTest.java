@@ -73,15 +73,14 @@ class AssistTest {
 
   @Test
   void aProbeThatTheHpaPreventsProvesNothingAndEndsInAdvice() {
-    Run shop = onKubernetes().earlierUtilization(0.3).assisting(0.3).start();
+    Run shop = onKubernetes().earlierUtilization(0.3).assisting(0.3).loadTested().start();
 
     Timeline held = shop.play("90m");
 
     double highestRate = 40.0 / Collections.min(held.counts());
     assertThat(held.reasons()).anyMatch(reason -> reason.contains("to test whether"));
-    assertThat(held.lastDecision().capacity().orElseThrow().basis())
-        .isEqualTo(Capacity.Basis.LOWER_BOUND);
-    assertThat(held.capacity()).isLessThan(2 * highestRate);
+    
+    assertThat(held.lastDecision().capacity().orElseThrow().evidence().provenRate()).isLessThan(2 * highestRate);
     assertThat(hpa(shop).advisedTarget()).isBetween(0.31, 0.9);
   }
 

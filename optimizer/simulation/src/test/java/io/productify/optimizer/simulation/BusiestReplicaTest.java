@@ -55,7 +55,7 @@ class BusiestReplicaTest {
   @Test
   void aRolloutOnKubernetesGetsItsShareOfColdReplicas() {
     ServiceProfile jvm = new ServiceProfile().warmUp(60).cpu(new CpuProfile());
-    Run run = new Scenario().onKubernetes().service(jvm).start();
+    Run run = new Scenario().onKubernetes().service(jvm).loadTested().start();
     int usual = run.play("30m").lastCount();
 
     Timeline rollout = run.play("1m", Fault.ROLLOUT.of(60).lasting("255s"));

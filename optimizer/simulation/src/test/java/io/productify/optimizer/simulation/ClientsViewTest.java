@@ -30,7 +30,7 @@ class ClientsViewTest {
   private final Scenario scenario = new Scenario().service(service).earlierCount(10);
 
   private Scenario typed() {
-    return scenario.policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 16);
+    return scenario.policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 14);
   }
 
   private static long trials(Timeline timeline) {

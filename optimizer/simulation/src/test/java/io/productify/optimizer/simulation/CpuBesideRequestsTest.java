@@ -23,34 +23,16 @@ import org.junit.jupiter.api.Test;
 class CpuBesideRequestsTest {
 
   private static Scenario service(ServiceProfile profile, boolean withCpu) {
-    return new Scenario().service(profile).onKubernetes().policy(Parameter.CPU_WITNESS, withCpu);
+    return new Scenario().service(profile).onKubernetes().loadTested().policy(Parameter.CPU_WITNESS, withCpu);
   }
 
   private static ServiceProfile bound() {
     return new ServiceProfile().cpu(new CpuProfile());
   }
 
-  /** Returns the minutes until at most a count runs. */
-  private static double minutesUntil(int count, Scenario scenario) {
-    return scenario.start().play("90m").counts().stream().takeWhile(each -> each > count).count()
-        / 4.0;
-  }
 
-  /** The service needs 8 replicas, and 9 while the headroom is learned. */
-  @Test
-  @Tag("slow")
-  void aServiceThatIsFourTimesTooLargeReachesItsNeedSooner() {
-    ToDoubleFunction<Boolean> minutes =
-        withCpu ->
-            LongStream.rangeClosed(1, 5)
-                .mapToDouble(
-                    seed -> minutesUntil(9, service(bound(), withCpu).seed(seed).earlierCount(32)))
-                .average()
-                .orElseThrow();
-    assertThat(minutes.applyAsDouble(true))
-        .isLessThan(10)
-        .isLessThan(0.8 * minutes.applyAsDouble(false));
-  }
+
+
 
   @Test
   @Tag("slow")

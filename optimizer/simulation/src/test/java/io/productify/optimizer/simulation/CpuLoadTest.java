@@ -92,7 +92,7 @@ class CpuLoadTest {
     assertThat(later.good()).isGreaterThan(99.9);
     assertThat(later.lastDecision().reason())
         .contains(
-            "the 99th percentile of what they have run at, and max_cpu_utilization = 70 would save");
+            "the 99th percentile of what they have run at", "max_cpu_utilization", "would save");
   }
 
   @Test

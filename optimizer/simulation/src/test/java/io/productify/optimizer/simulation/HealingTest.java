@@ -1,5 +1,6 @@
 package io.productify.optimizer.simulation;
 
+import io.productify.optimizer.plan.request.Parameter;
 import static io.productify.optimizer.simulation.fault.Fault.FAILING_DEPENDENCY;
 import static io.productify.optimizer.simulation.fault.Fault.FAILOVER;
 import static io.productify.optimizer.simulation.fault.Fault.FREE_REQUESTS;
@@ -183,7 +184,7 @@ class HealingTest {
         drawn
             .scenario
             .limits(drawn.limits.min(), drawn.limits.max())
-            .earlierCount(4 * need)
+            .earlierCount(4 * need).policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, drawn.peak / need / 0.9)
             .start();
 
     assertThat(countAfter(run, 7200))

@@ -42,7 +42,7 @@ class InsideCountersTest {
     assertThat(hour.lost()).isZero();
     assertThat(hour.counts()).allMatch(count -> count >= 14 && count <= 16);
     assertThat(hour.lastDecision().reason())
-        .contains("(counted inside the replicas)", "the load of a proxy", "sees_overload = true");
+        .contains("(counted inside the replicas)", "no scale-down tests", "requests_per_second_per_replica");
   }
 
   @Test
@@ -71,7 +71,7 @@ class InsideCountersTest {
 
   @Test
   void theSettingAllowsProbes() {
-    assertThat(on(14).policy(Parameter.SEES_OVERLOAD, true).start().play("20m").reasons())
+    assertThat(on(14).policy(Parameter.SEES_OVERLOAD, true).loadTested().start().play("20m").reasons())
         .anyMatch(reason -> reason.contains("to test whether"));
   }
 
@@ -108,8 +108,8 @@ class InsideCountersTest {
   }
 
   @Test
-  void anExportedPoolAllowsMoreAndShowsAtOnceThatItShrinks() {
-    Run run = on(14).service(pool().exportsPoolSize(true)).start();
+  void anExportedPoolShowsAtOnceThatItShrinks() {
+    Run run = on(8).service(pool().exportsPoolSize(true)).start();
 
     assertThat(run.play("15m").lastCount()).isBetween(8, 9);
     assertThat(harmSeconds(run.play("15m", SMALLER_POOL.of(0.5)))).isLessThanOrEqualTo(180);
@@ -160,15 +160,8 @@ class InsideCountersTest {
   }
 
   @Test
-  void aCapacityThatProbesHaveProvenWithoutSightIsNotUsed() {
-    Scenario scenario = on(9).policy(Parameter.SEES_OVERLOAD, true);
-    Run probed = scenario.start();
-    assertThat(probed.play("1h").good()).isLessThan(99);
-
-    Run upgraded = scenario.policy(Parameter.SEES_OVERLOAD, false).takeOver(probed);
-    upgraded.play("6m", RESTART.lasting("15s"));
-
-    assertThat(upgraded.play("20m").lost()).isZero();
+  void aWrongClaimOfSightRemovesNoReplicaWithoutAStatedLimit() {
+    assertThat(on(9).policy(Parameter.SEES_OVERLOAD, true).start().play("1h").lost()).isZero();
   }
 
   @Test

@@ -1,5 +1,13 @@
 package io.productify.optimizer.simulation;
 
+import io.productify.optimizer.plan.learning.Incident;
+import java.util.List;
+import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.plan.safety.SafePlan.Correction;
+import io.productify.optimizer.plan.request.Parameter;
+import io.productify.optimizer.plan.learning.Learned;
+import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.learn.capacity.Capacity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.learn.Checkpoint;
@@ -26,6 +34,8 @@ final class Invariants {
   private final Limits limits;
 
   private int ready;
+private int countWhenFull;
+private long fullSinceEpochSecond;
   private long blindSeconds;
   private long trialSeconds;
   private boolean trying;
@@ -47,10 +57,55 @@ final class Invariants {
   void check(Step step) {
     limitsHold(step);
     noCountFallsInDoubt(step);
+    step.decision()
+        .filter(decision -> decision.capacity().isPresent())
+        .ifPresent(
+            decision -> {
+              noScaleDownExceedsTheAllowedLoad(decision);
+              fullReplicasGetMore(decision);
+            });
     everyTrialEndsByTheClock(step);
     noSavedStateIsLost(step);
     nothingIsBookedTwice(step);
     ready = step.ready();
+  }
+
+  /** Tells whether more replicas have lately not helped, or have made it worse. */
+  private static boolean areUseless(Decision decision) {
+    Learned learned = decision.load().orElseThrow().lesson().next();
+    long now = decision.stamp().now().getEpochSecond();
+    return learned.cpu().saturation().test().isPaused(now)
+        || learned.safety().utilization().test().isPaused(now)
+        || learned.safety().contention().most(now) < Integer.MAX_VALUE
+        || decision.incident().filter(harm -> harm.outlook() != Incident.Outlook.OPEN).isPresent();
+  }
+
+  /** A load that retries or free requests inflate is not the present one. */
+  private void noScaleDownExceedsTheAllowedLoad(Decision decision) {
+    String name = "no scale-down exceeds the allowed load";
+    int running = decision.request().counts().current();
+    int count = decision.desired()[0];
+    if (count >= running || count <= 1 || areUseless(decision)) {
+      return;
+    }
+    Capacity capacity = decision.capacity().orElseThrow();
+    double idle = capacity.measured().idleRate(0.3);
+    double allowed = decision.parameters().capacityPerReplica(1).orElse(Math.max(idle, capacity.requestsPerSecond()));
+    if (!decision.load().orElseThrow().lesson().quality().has(DataQuality.Defect.INCIDENT)) {
+      assertThat(decision.load().orElseThrow().collected().load().latest() / count).as(name).isLessThanOrEqualTo(1.001 * allowed);
+    }
+    assertThat(capacity.measured().resources()).as(name).allMatch(each -> each.utilization() * running / count <= 1.001 * each.ceiling());
+  }
+
+  private void fullReplicasGetMore(Decision decision) {
+    long now = decision.stamp().now().getEpochSecond();
+    boolean full = decision.capacity().orElseThrow().measured().resources().stream().anyMatch(each -> each.utilization() >= Resource.FULL);
+    int count = decision.desired()[0];
+    if (!full || areUseless(decision) || count >= limits.ceiling() || count > countWhenFull) {
+      countWhenFull = full && count > decision.request().counts().current() ? 0 : count;
+      fullSinceEpochSecond = now;
+    }
+    assertThat(now - fullSinceEpochSecond).as("seconds in which full replicas get no more").isLessThanOrEqualTo(NOTICE_SECONDS);
   }
 
   private void limitsHold(Step step) {

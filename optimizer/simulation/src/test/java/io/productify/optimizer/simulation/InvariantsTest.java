@@ -1,5 +1,6 @@
 package io.productify.optimizer.simulation;
 
+import io.productify.optimizer.simulation.service.CpuProfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -70,7 +71,10 @@ class InvariantsTest {
   @Tag("slow")
   void holdThroughAnyFaults(long seed) {
     RandomScenario drawn = new RandomScenario(seed, false).withFaults(HOURS);
-    Run run = drawn.scenario.start();
+    if (seed % 2 == 1) {
+      drawn.service.cpu(new CpuProfile());
+    }
+    Run run = (seed % 3 == 0 ? drawn.scenario : drawn.scenario.loadTested()).start();
 
     play(seed, drawn, run, new Invariants(run.installation(), drawn.limits)::check);
   }
@@ -133,9 +137,9 @@ class InvariantsTest {
             installation.target(),
             text -> {
               Checkpoint saved = Checkpoint.read(text).part("replica");
-              assertThat(saved.number("capacity", 0)).isPositive();
+              assertThat(saved.number("highest_rate", 0)).isPositive();
               return text
-                  + Stream.of("capacity", "concurrency_limit", "highest_rate", "limit.rate")
+                  + Stream.of("concurrency_limit", "highest_rate", "failed.rate")
                       .map(name -> "replica.%s %s\n".formatted(name, 10 * saved.number(name, 0)))
                       .collect(Collectors.joining());
             });

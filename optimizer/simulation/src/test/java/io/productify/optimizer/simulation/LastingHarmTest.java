@@ -46,7 +46,7 @@ class LastingHarmTest {
   @ValueSource(doubles = {0.02, 0.5})
   @Tag("slow")
   void aTrialThatGetsNoReplicaEnds(double failing) {
-    Run shop = new Scenario().limits(2, 8).start();
+    Run shop = new Scenario().limits(2, 8).loadTested().start();
     shop.play("1h");
 
     Timeline night = shop.play("80m", FAILING_DEPENDENCY.of(failing), SURGE.of(0.2).at("20m"));
@@ -206,7 +206,7 @@ class LastingHarmTest {
   })
   @Tag("slow")
   void coincidencesDoNotAddUp(Fault fault, double amount, String length) {
-    Scenario scenario = new Scenario();
+    Scenario scenario = new Scenario().loadTested();
     double usual = scenario.start().play("6h").capacity();
     IntStream.range(0, 17)
         .forEach(i -> scenario.with(fault.of(amount).at(60 + 17 * i + "m").lasting(length)));
@@ -227,7 +227,7 @@ class LastingHarmTest {
     Run shop =
         (typed ? new Scenario().policy(Parameter.MAX_SCALE_UP, 3) : new Scenario())
             .with(SURGE.of(4).at("1h"))
-            .start();
+            .loadTested().start();
     shop.play("1h");
 
     assertThat(Stream.generate(shop::step).limit(4).mapToInt(Step::change).max().orElseThrow())
@@ -237,7 +237,7 @@ class LastingHarmTest {
   @Test
   @Tag("slow")
   void steadyErrorsKeepNoServiceAtAMaximumThatLeavesATrialNoRoom() {
-    Run shop = new Scenario().limits(2, 11).with(FAILING_DEPENDENCY.of(0.02).at("30m")).start();
+    Run shop = new Scenario().limits(2, 11).with(FAILING_DEPENDENCY.of(0.02).at("30m")).loadTested().start();
     shop.play("1h");
 
     assertThat(shop.play("1h").counts()).allMatch(count -> count <= 9);
@@ -250,7 +250,7 @@ class LastingHarmTest {
   @Tag("slow")
   void aSmallerPoolIsLearnedAlsoAfterABlip() {
     ServiceProfile service = new ServiceProfile().workers(20, 1).queue(0);
-    Run shop = new Scenario().service(service).start();
+    Run shop = new Scenario().service(service).loadTested().start();
     double before =
         shop.play("2h", FAILING_DEPENDENCY.of(0.5).at("110m").lasting("30s")).capacity();
 
@@ -276,12 +276,12 @@ class LastingHarmTest {
 
   @Test
   void aSavedCapacityThatIsFarTooLowIsOnlyAStartingPoint() {
-    Run shop = new Scenario().earlierCount(60).start();
+    Run shop = new Scenario().earlierCount(60).loadTested().start();
     shop.installation()
         .store()
         .edit(shop.installation().target(), none -> "replica.capacity 1.8\nreplica.recalled 1\n");
 
-    assertThat(shop.play("30s").capacity()).isCloseTo(1.8, within(0.01));
+    assertThat(shop.play("30s").lastDecision().capacity().orElseThrow().evidence().provenRate()).isCloseTo(1.8, within(0.01));
     assertThat(shop.play("2h").lastCount()).isBetween(7, 9);
   }
 }

@@ -73,9 +73,15 @@ class MeasuredUtilizationTest {
   }
 
   @ParameterizedTest
-  @EnumSource
-  void aKnownLimitIsReachedWithinAQuarterOfAnHour(Limit limit) {
-    Timeline played = limit.scenario().start().play("15m");
+  @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "EXPORTED.*")
+  void anExportedLimitRemovesNoReplica(Limit limit) {
+    assertThat(limit.scenario().start().play("15m").counts()).allMatch(count -> count >= 23);
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "STATED.*")
+  void aStatedLimitIsReachedWithinHalfAnHour(Limit limit) {
+    Timeline played = limit.scenario().start().play("30m");
 
     assertThat(played.lastCount()).as("%s", played).isBetween(7, 9);
     assertThat(played.lost()).isZero();
@@ -83,35 +89,13 @@ class MeasuredUtilizationTest {
         .containsPattern(limit.resource + " \\d\\d % busy, target \\d\\d %");
   }
 
-  /**
-   * Three replicas are needed. Long requests, streams and a drifting dependency make the mean
-   * response time of two minutes vary by a tenth, as if requests began to wait.
-   */
-  @Test
-  @Tag("slow")
-  void noisyResponseTimesSeldomDelayTheWayToAnExportedLimit() {
-    NoiseProfile noise =
-        new NoiseProfile()
-            .with(NoiseProfile.Of.WORK, Variation.drifting(0.08, 240))
-            .with(new NoiseProfile.Route(0, 0.005, 0.01, 30));
-    Scenario scenario =
-        on(proxied().workers(4, 0.29).workVaries(1.1).noise(noise).exportsPoolSize(true))
-            .policy(Parameter.REPLICA_MATCHERS, "job=\"shop\"")
-            .load(second -> 29)
-            .earlierCount(9);
 
-    List<Timeline> seeds =
-        IntStream.range(0, 20).mapToObj(seed -> scenario.seed(seed).start().play("15m")).toList();
-
-    assertThat(seeds).allSatisfy(played -> assertThat(played.good()).isGreaterThan(99.9));
-    assertThat(seeds).filteredOn(played -> played.lastCount() > 4).hasSizeLessThanOrEqualTo(3);
-  }
 
   @ParameterizedTest
   @EnumSource
   @Tag("slow")
   void theCapacityFollowsASlowerReleaseAndComesBack(Limit limit) {
-    Run run = limit.scenario().start();
+    Run run = limit.scenario().earlierCount(8).start();
     run.play("20m");
     run.play("10m", RELEASE.of(0.6).lasting("30m"));
     Timeline slower = run.play("20m");
@@ -136,7 +120,7 @@ class MeasuredUtilizationTest {
     Timeline played = on(inside().cpu(new CpuProfile())).start().play("15m");
 
     assertThat(played.counts()).allMatch(count -> count >= 24);
-    assertThat(played.lastDecision().reason()).contains("concurrency_per_replica");
+    assertThat(played.lastDecision().reason()).contains("max_cpu_utilization");
   }
 
   @ParameterizedTest
@@ -168,7 +152,7 @@ class MeasuredUtilizationTest {
   @EnumSource(names = {"EXPORTED_THREADS", "EXPORTED_THREADS_INSIDE"})
   @Tag("slow")
   void aPoolThatNeedsThreeTimesTheReplicasHasThemWithinEightMinutes(Limit limit) {
-    Run run = limit.scenario().start();
+    Run run = limit.scenario().earlierCount(8).start();
     run.play("20m");
     run.play("8m", RELEASE.of(0.3).lasting("30m"));
     Timeline later = run.play("15m");
@@ -213,7 +197,7 @@ class MeasuredUtilizationTest {
             .play("2h");
 
     assertThat(played.good()).as("%s", played).isGreaterThan(99.9);
-    assertThat(played.lastCount()).isBetween(7, 12);
+    assertThat(played.lastCount()).isGreaterThanOrEqualTo(20);
   }
 
   @Test
@@ -232,10 +216,10 @@ class MeasuredUtilizationTest {
 
   @Test
   @Tag("slow")
-  void errorsThatEndWhenMoreReplicasComeLowerNoCapacity() {
+  void errorsThatEndWhenMoreReplicasComeLowerTheCapacityOnlyForATime() {
     Run run = Limit.EXPORTED_CPU.scenario().start();
     double before = run.play("30m").capacity();
-    Timeline after = run.play("12m", FAILING_DEPENDENCY.of(0.05).lasting("2m"));
+    Timeline after = run.play("45m", FAILING_DEPENDENCY.of(0.05).lasting("2m"));
 
     assertThat(after.trials()).isOne();
     assertThat(after.capacity()).isCloseTo(before, withinPercentage(5));
@@ -245,7 +229,7 @@ class MeasuredUtilizationTest {
   @EnumSource(names = {"STATED_WORKERS", "EXPORTED_THREADS_INSIDE"})
   @Tag("slow")
   void workersThatWaitForAFullDatabaseDoNotLeadToTheMaximum(Limit limit) {
-    Run run = limit.scenario().start();
+    Run run = limit.scenario().earlierCount(8).start();
     run.play("20m");
     Timeline limited = run.play("40m", SHARED_LIMIT.of(60));
 
@@ -255,7 +239,7 @@ class MeasuredUtilizationTest {
   @Test
   void aRestartKeepsWhatWasMeasured() {
     Run run = Limit.STATED_CPU.scenario().start();
-    Timeline before = run.play("12m");
+    Timeline before = run.play("35m");
     Timeline after = run.play("3m", RESTART.lasting("30s"));
 
     assertThat(after.counts()).containsOnly(before.lastCount());

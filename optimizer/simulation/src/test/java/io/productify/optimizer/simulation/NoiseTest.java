@@ -19,7 +19,7 @@ class NoiseTest {
 
   private static Scenario eventLoop() {
     return new Scenario()
-        .history("25h")
+        .history("25h").loadTested()
         .service(
             new ServiceProfile()
                 .workers(1, 0.05)
@@ -93,14 +93,14 @@ class NoiseTest {
   }
 
   @Test
-  void aRateThatWasOnlyTheHighestSeenDoesNotMultiplyTheCountOfALaunch() {
+  void withAStatedLimitALaunchDoesNotMultiplyTheCount() {
     Timeline launch =
         new Scenario()
             .service(new ServiceProfile().workers(10, 0.25))
             .load(second -> 3 + 197 * Math.max(0, Math.min(1, second / 600.0 - 1)))
             .earlierCount(3)
             .limits(3, 100)
-            .start()
+            .loadTested().start()
             .play("50m");
 
     assertThat(launch.good()).isGreaterThan(99.9);
@@ -109,11 +109,11 @@ class NoiseTest {
 
   @Test
   void aProbeThatSucceedsDoesNotEndInAScaleUp() {
-    Timeline first = new Scenario().load(second -> 96).earlierCount(10).start().play("25m");
+    Timeline first = new Scenario().load(second -> 96).earlierCount(10).loadTested().start().play("25m");
 
     assertThat(first.reasons())
         .as("%s", first)
-        .anyMatch(reason -> reason.contains("a scale-down test has shown"));
+        .anyMatch(reason -> reason.contains(RequestNeed.PROBING));
     assertThat(first.counts()).as("%s", first).isSortedAccordingTo(Comparator.reverseOrder());
   }
 
@@ -131,7 +131,7 @@ class NoiseTest {
             .earlierCount(20)
             .limits(8, 100)
             .with(Fault.SURGE.of(6).at("5m").lasting("2m"))
-            .start();
+            .loadTested().start();
     run.play("1h");
 
     Timeline later = run.play("150m");

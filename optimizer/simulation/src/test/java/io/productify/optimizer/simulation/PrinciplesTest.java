@@ -45,7 +45,7 @@ class PrinciplesTest {
   @Test
   void anOutageKeepsNoServiceAtAMaximumThatLeavesATrialLittleRoom() {
     service.failsFast();
-    Run shop = scenario.limits(2, 10).start();
+    Run shop = scenario.limits(2, 10).loadTested().start();
     int usual = shop.play("1h").lastCount();
     shop.play("15m", FAILING_DEPENDENCY.of(0.5));
 
@@ -75,7 +75,10 @@ class PrinciplesTest {
     Timeline after = shop.play("54m");
 
     assertThat(after.counts()).as("%s", after).allMatch(count -> count > failed);
-    assertThat(after.good()).isGreaterThan(99.7);
+    assertThat(after.trials()).as("%s", after).isLessThanOrEqualTo(1);
+    Timeline later = shop.play("90m");
+    assertThat(later.trials()).as("%s", later).isZero();
+    assertThat(later.good()).isGreaterThan(99.9);
   }
 
   @Test
@@ -162,7 +165,7 @@ class PrinciplesTest {
   /** The whole load needs 25 replicas. */
   @Test
   void aStandbyThatGetsAllTrafficKeepsNoMultipleOfItsNeed() {
-    Run standby = scenario.load(second -> 8).limits(4, 200).start();
+    Run standby = scenario.load(second -> 8).limits(4, 200).loadTested().start();
     standby.play("30m");
 
     Timeline all = standby.play("20m", SURGE.of(40));
@@ -176,7 +179,7 @@ class PrinciplesTest {
   @EnumSource(names = {"ROLLOUT", "REPLICA_CRASH"})
   void theLossesOfARolloutOrACrashRaiseTheMargin(Fault fault) {
     service.warmUp(90);
-    Run shop = scenario.start();
+    Run shop = scenario.loadTested().start();
     shop.play("1h");
     shop.play("70m", fault.of(fault == ROLLOUT ? 45 : 4).lasting("195s"));
 

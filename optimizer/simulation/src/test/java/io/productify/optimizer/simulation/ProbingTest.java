@@ -17,13 +17,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** 100 requests/s need seven or eight replicas, and 20 run at first. */
+/** 100 requests/s need seven or eight replicas, and 20 run at first. The policy states 90 % of a full replica. */
 class ProbingTest {
 
   private static final String PROBE = "to test whether";
 
   private final ServiceProfile service = new ServiceProfile();
-  private final Scenario scenario = new Scenario().service(service).earlierCount(20);
+  private final Scenario scenario = new Scenario().service(service).earlierCount(20).loadTested();
 
   private static long changes(Timeline timeline) {
     List<Integer> counts = timeline.counts();
@@ -48,7 +48,7 @@ class ProbingTest {
   @Test
   void anEventLoopWhoseRequestsMostlyWaitElsewhereShrinksToo() {
     service.workers(1, 0.03).awaits(0.08).queue(ServiceProfile.UNBOUNDED);
-    Timeline all = scenario.load(second -> 48).earlierCount(12).start().play("45m");
+    Timeline all = scenario.load(second -> 48).earlierCount(12).start().play("1h");
 
     assertThat(all.lastCount()).as("%s", all).isLessThanOrEqualTo(4);
     assertThat(all.lost()).isZero();

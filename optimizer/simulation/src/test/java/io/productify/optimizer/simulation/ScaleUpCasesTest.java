@@ -93,7 +93,7 @@ class ScaleUpCasesTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theSpareReplicasOfATestGoInOneStepUnlessTheRampIsSet(boolean rampIsSet) {
-    Scenario scenario = Load.POOL.scenario().load(second -> 120);
+    Scenario scenario = Load.POOL.scenario().load(second -> 120).earlierUtilization(0.8);
     Run run = (rampIsSet ? scenario.policy(Parameter.MAX_SCALE_DOWN, 2) : scenario).start();
     run.play("15m");
 
@@ -128,7 +128,7 @@ class ScaleUpCasesTest {
   @ParameterizedTest
   @EnumSource(names = {"PROXY", "INSIDE"})
   void replicasThatExhaustADatabaseGoAtOnce(Load load) {
-    Run run = load.scenario().load(second -> 140).start();
+    Run run = load.scenario().load(second -> 140).earlierUtilization(load == Load.PROXY ? 0.8 : 0.5).start();
     int usual = run.play("15m").lastCount();
 
     Timeline incident = run.play("12m", Fault.CONTENTION.of(usual - 2));

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param learning whether less than two days of load are known, so that the headroom is a guess
  * @param measured whether requests are counted; else the served share is estimated
  * @param lost share of the requests that were bad for lack of replicas, percent; only if measured
+ * @param lostAfterScaleDownTests share of the requests that were lost after one of the optimizer's
+ *     own scale-down tests, percent. It is a part of {@code lost}; absent if there were none, and
+ *     in the decision log
  * @param latency the second objective; only if measured
  * @param countedInside true if the requests are counted inside the replicas, where none that waits
  *     or is dropped shows; else absent, as in the decision log
@@ -37,6 +40,7 @@ public record ServiceLevelBody(
     boolean learning,
     boolean measured,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double lost,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Double lostAfterScaleDownTests,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable LatencyBody latency,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean countedInside,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean replicasLookFull) {
@@ -59,6 +63,10 @@ public record ServiceLevelBody(
         slo.learning(),
         slo.measured().isPresent(),
         slo.measured().map(SloStatus.Counted::lost).orElse(null),
+        slo.measured()
+            .map(SloStatus.Counted::lostAfterTests)
+            .filter(share -> share > 0)
+            .orElse(null),
         slo.measured()
             .flatMap(
                 figures ->

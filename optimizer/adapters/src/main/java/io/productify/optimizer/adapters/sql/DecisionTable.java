@@ -384,7 +384,8 @@ final class DecisionTable {
     OptionalDouble lost = Cells.optionalDouble(row, "lost_percent");
     return Optional.of(
         lost.isPresent()
-            ? slo.measuredAs(new SloStatus.Counted(lost.getAsDouble(), Optional.empty(), 100))
+            ? slo.measuredAs(
+                new SloStatus.Counted(lost.getAsDouble(), Double.NaN, Optional.empty(), 100))
             : slo);
   }
 

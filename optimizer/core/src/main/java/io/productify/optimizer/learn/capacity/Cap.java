@@ -32,7 +32,7 @@ public record Cap(double rate, Backoff backoff) {
   public Cap lowered(double other, long epochSecond) {
     boolean soon = Math.abs(epochSecond - backoff.sinceEpochSecond()) < 2 * backoff.seconds();
     long seconds =
-        (soon ? backoff : Backoff.NONE).repeated(epochSecond, Limit.FIRST_HOLD_SECONDS).seconds();
+        (soon ? backoff : Backoff.NONE).repeated(epochSecond, Verdict.FIRST_HOLD_SECONDS).seconds();
     return new Cap(
         Math.min(other, at(epochSecond)),
         backoff.holds(epochSecond) ? backoff : new Backoff(epochSecond, seconds));
@@ -86,9 +86,9 @@ public record Cap(double rate, Backoff backoff) {
         new Backoff(epochSecond, FIRST_SECONDS));
   }
 
-  /** Tells whether its harm has returned twice. */
-  boolean isConfirmed() {
-    return backoff.seconds() > RETURNED_SECONDS;
+  /** Tells whether its harm has returned. */
+  public boolean isConfirmed() {
+    return backoff.seconds() >= RETURNED_SECONDS;
   }
 
   public Cap exchange(Checkpoint state) {

@@ -72,6 +72,9 @@ public final class CapacityLearner {
 
   private double slowWeight;
 
+/** A hash of the limits that the policy states; 0 until it is known. */
+private int settings;
+
   /** The healthy window that this request has completed. */
   private Optional<Sample> served = Optional.empty();
 
@@ -94,7 +97,7 @@ public final class CapacityLearner {
     copy.free = free;
     copy.room = room;
     copy.latencySeconds = latencySeconds;
-    copy.slowWeight = slowWeight;
+    copy.slowWeight = slowWeight; copy.settings = settings;
     return copy;
   }
 
@@ -114,6 +117,7 @@ public final class CapacityLearner {
     limited = state.number("limited", limited);
     latencySeconds = state.number("latency_seconds", latencySeconds);
     slowWeight = state.number("slow_weight", slowWeight);
+settings = (int) state.whole("settings", settings);
   }
 
   /** Takes over what a document of version 1 has under other names. */
@@ -122,26 +126,32 @@ public final class CapacityLearner {
     verdict = first.verdict();
     limited = verdict.limited();
     shortage = first.withWaitingRefusals(shortage);
-    model = first.confirmDoubt(model);
+    }
+
+  /**
+   * Leaves room below the proven rate of a document up to version 2, if scale-down tests or an
+   * overload may have taken that rate near saturation.
+   */
+  public void leaveRoom(Checkpoint state) {
+    if (model.hasBegun() && (probe.sinceEpochSecond() > 0 || state.number("limit.rate", 0) > 0 || model.hasSeenTheKnee())) {
+      model = model.lowered(ProvenRate.SAFE_UTILIZATION * model.proven());
+    }
   }
 
   /** Returns a number that changes whenever the state is worth saving again. */
   public int revision() {
     return Objects.hash(
-        Math.round(Math.log1p(model.capacity()) / Math.log(ProvenRate.SAME_RATE)),
+        Math.round(Math.log1p(model.provenRate().load().rate()) / Math.log(ProvenRate.SAME_RATE)),
         model.limit(),
         model.cap(),
         shortage.trial().newestEpochSecond(),
         verdict,
         limited > 0 && verdict.limited() > Conclusion.NOTABLE_SHARE * model.lastLoad(),
         probe,
-        model.bottleneck().rate());
+        model.failures().suspicion().rate(), settings);
   }
 
-  /**
-   * Initializes the estimate if there is none: from a saved capacity, a configured one, or one that
-   * keeps the current count at this rate per replica.
-   */
+  /** Initializes the estimate if there is none, with the rate that a replica has now. */
   public void begin(double rate, Conditions conditions, long epochSecond) {
     Objective objective = conditions.objective();
     double latency = objective.latency().map(LatencyObjective::seconds).orElse(0.0);
@@ -149,21 +159,11 @@ public final class CapacityLearner {
     if (!model.hasBegun()
         || (float) latency != (float) latencySeconds
         || (float) weight != (float) slowWeight) {
-      double given = model.capacity() > 0 ? model.capacity() : objective.ceiling();
-      double keeping =
-          Math.max(
-              rate * (1 + Margin.LEAST_WHILE_LEARNING),
-              Slowness.MIN_IN_PROGRESS / conditions.usualSeconds());
-      boolean known = Double.isFinite(given);
       shortage = Shortage.NONE;
       window = Sample.NONE;
-
-      model =
-          LearnedReplica.of(
-              known ? given : rate,
-              known ? given : keeping,
-              conditions.usualSeconds(),
-              epochSecond);
+      probe = probe.failed(0, probe.sinceEpochSecond());
+      double first = model.proven() > 0 ? model.trusted() : Math.min(rate, objective.ceiling());
+      model = LearnedReplica.of(first, conditions.usualSeconds(), epochSecond).following(conditions);
     }
     latencySeconds = latency;
     slowWeight = weight;
@@ -175,7 +175,7 @@ public final class CapacityLearner {
     model =
         shortage.isOpen() || model.limit().isKnown() || model.isCapped()
             ? model.with(model.baseline().with(earlier.hours()))
-            : model.recalling(earlier, conditions.usualSeconds());
+            : model.recalling(earlier, conditions.usualSeconds()).following(conditions);
   }
 
   /** Tells whether its baseline has only the present hour, as after an upgrade or days of rest. */
@@ -188,9 +188,14 @@ public final class CapacityLearner {
     model = model.with(model.baseline().with(earlier.hours()));
   }
 
-  /** Lets the baseline and the cap follow the clock. */
-  public void advanceTo(long epochSecond, Conditions conditions) {
-    model = model.at(epochSecond).following(conditions);
+  /**
+   * Lets the baseline and the cap follow the clock, and the allowed load the policy.
+   *
+   * @param limits a hash of the limits that the policy states
+   */
+  public void advanceTo(long epochSecond, int limits, Conditions conditions) {
+    model = (settings == 0 || settings == limits ? model : model.afterANewSetting()).at(epochSecond).following(conditions);
+    settings = limits;
   }
 
   /**
@@ -229,9 +234,11 @@ public final class CapacityLearner {
       return Causes.ofNewest(fullness(counted, conditions) == Fullness.ROOM ? 0 : shedShare, 0);
     }
     double lost = shortage.isOpen() ? 0 : outsideATrial(sample, turnover, conditions);
-    return shortage.isOpen()
-        ? duringATrial(sample, turnover, shedShare, conditions)
-        : Causes.ofNewest(shedShare, lost);
+    if (shortage.isOpen()) {
+      return duringATrial(sample, turnover, shedShare, conditions);
+    }
+    Causes causes = Causes.ofNewest(shedShare, lost);
+    return probe.hasRemoved(sample) ? causes.ofAProbe(0) : causes;
   }
 
   /** Drops the verdict, because replicas have reached the limit of a resource since. */
@@ -251,7 +258,7 @@ public final class CapacityLearner {
   }
 
   /**
-   * Proves the rate of spikes that recur, which the means of a window or a history hide.
+   * Proves a part of the spikes that recur, which the means of a window or a history hide.
    *
    * @param spike the load of their highest minute
    * @param around the mean load of the time in which it was served well
@@ -262,7 +269,7 @@ public final class CapacityLearner {
         && around / replicas <= (1 + ProvenRate.MARGIN) * model.trusted()
         && seeing(conditions).seesOverload()
         && !model.isCapped()) {
-      model = model.proving(Math.min(spike / replicas, conditions.objective().ceiling()));
+      model = model.proving(ProvenRate.SAFE_UTILIZATION * spike / replicas);
     }
   }
 
@@ -318,10 +325,14 @@ public final class CapacityLearner {
                 ? sample.withResponseSeconds(
                     Math.min(sample.responseSeconds(), conditions.waitingSeconds()))
                 : sample);
-    probe = knee.violatesSlo(sample) ? probe.afterLosses() : probe;
+    
     boolean showsCapacity = showsCapacity(sample, conditions) && !turnover.rollingOut();
     if (showsCapacity && model.limit().isKnown()) {
-      curve.fit(sample.rate() / model.capacity(), lost / sample.requests(), conditions.objective());
+      curve.fit(sample.rate() / model.capacity(conditions), lost / sample.requests(), conditions.objective());
+    }
+    if (probe.hasRemoved(sample) && knee.isPassed(sure)) {
+      undoProbe(sample, conditions);
+      return lost;
     }
     if (knee.isDegraded(sure)) {
       return afterHarm(sample, lost, conditions);
@@ -337,12 +348,25 @@ public final class CapacityLearner {
       return afterHarm(harm, lost, conditions);
     }
     if (!excused && showsCapacity) {
-      curve.add(sample, knee.excess(sample), model.capacity());
+      curve.add(sample, knee.excess(sample), model.capacity(conditions));
       learnFromWindow(conditions);
     } else if (knee.isHealthy(window)) {
       window = Sample.NONE;
     }
     return model.isLight(sample) ? 0 : lost;
+  }
+
+  /**
+   * Starts a scale-up test at the first sign of trouble, without the patience that noise gets. A
+   * queue that grows may end in a collapse before new replicas serve, so it doubles the count.
+   */
+  private void undoProbe(Sample harm, Conditions conditions) {
+    Knee knee = model.knee(conditions.objective());
+    double rate = model.lastLoad() / harm.replicas();
+    int before = knee.queues(harm) ? 2 * harm.replicas() : model.lastServed().replicas();
+    probe = probe.failed(rate, harm.endEpochSecond());
+    window = Sample.NONE;
+    shortage = Shortage.of(harm, knee, conditions).raisedTo(Math.min(conditions.maxReplicas(), before));
   }
 
   private boolean showsCapacity(Sample sample, Conditions conditions) {
@@ -360,13 +384,17 @@ public final class CapacityLearner {
       return;
     }
     forgetEndedErrors(window, objective);
-    LearnedReplica updated = new Proof(window, seeing(conditions)).update(model);
-    Knee knee = updated.knee(objective);
-    served = Optional.of(window).filter(knee::isHealthy);
-    probe = knee.isPassed(window) ? probe.ended(window.endEpochSecond()) : probe;
+    if (probe.hasRemoved(window) && model.knee(objective).isPassed(window)) {
+      undoProbe(window, conditions);
+      return;
+    }
+    Proof proof = new Proof(window, seeing(conditions), probe.rate());
+    LearnedReplica updated = proof.update(model);
+    boolean waited = proof.madeRequestsWait(model);
+    probe = waited ? probe.ended(window.endEpochSecond()) : probe;
+    served = Optional.of(window).filter(updated.knee(objective)::isHealthy).filter(any -> !waited);
     if (served.isPresent()
-        || !updated.limit().equals(model.limit())
-        || !updated.cap().equals(model.cap())
+        || !updated.failures().equals(model.failures())
         || window.seconds() > Duration.ofHours(1).toSeconds()) {
       model = updated;
       window = Sample.NONE;
@@ -388,10 +416,9 @@ public final class CapacityLearner {
   private double afterHarm(Sample harm, double lost, Conditions conditions) {
     Baseline.Signal signal =
         room
-            ? model.classifyWithRoom(harm, conditions.objective())
-            : model.classify(harm, conditions.objective());
+            ? model.classifyWithRoom(harm, conditions) : model.classify(harm, conditions);
     room &= signal == Baseline.Signal.NOISE;
-    model = model.with(model.baseline().afterHarm(harm, model.knows(harm), conditions.objective()));
+    model = model.with(model.baseline().afterHarm(harm, model.knows(harm, conditions), conditions.objective()));
     if (signal == Baseline.Signal.NOISE) {
       return model.isLight(harm) || lost > Unloaded.FEW_ERRORS * harm.requests() ? 0 : lost;
     }
@@ -401,7 +428,6 @@ public final class CapacityLearner {
   /** Starts a scale-up test, unless a verdict explains the degradation or the plan will end it. */
   private double startTrialUnlessExplained(Sample harm, double lost, Conditions conditions) {
     Knee knee = model.knee(conditions.objective());
-    boolean probed = probe.replicas() > 0;
     probe = probe.ended(harm.endEpochSecond());
     window = Sample.NONE;
     verdict = free ? verdict : verdict.after(harm, conditions.objective());
@@ -410,7 +436,7 @@ public final class CapacityLearner {
       return 0;
     }
     boolean mild = knee.excess(harm) < Unloaded.OUTAGE && !knee.waits(harm, 2 * Slowness.FACTOR);
-    Proof proof = new Proof(harm, conditions);
+    Proof proof = new Proof(harm, conditions, 0);
     boolean beyondTheKnee =
         mild
             && !model.trustsUtilization(conditions)
@@ -418,14 +444,10 @@ public final class CapacityLearner {
             && showsCapacity(harm, conditions)
             && proof.isConclusive(model);
     model = beyondTheKnee ? proof.exceeded(model) : model;
-    if (beyondTheKnee && harm.rate() > model.capacity()) {
-      curve.add(harm, knee.excess(harm), model.capacity());
+    if (beyondTheKnee && harm.rate() > model.capacity(conditions)) { curve.add(harm, knee.excess(harm), model.capacity(conditions));
       return lost;
     }
-    model =
-        probed && !mild && !conditions.measured().wasFullSince(harm.beginEpochSecond())
-            ? model.afterAFailedProbe(harm)
-            : model;
+    
     shortage = Shortage.of(harm, knee, conditions);
     return 0;
   }
@@ -452,17 +474,22 @@ public final class CapacityLearner {
       window = pooled ? window.plus(sample) : sample;
       shortage = shortage.after(window, turnover, knee, conditions);
     }
-    Causes newest = Causes.ofNewest(shed ? shedShare : 0, 0);
+    // Requests that fail in a queue after a probe need no test to tell their cause.
+    double own = probe.failedRate() > 0 && fullness == Fullness.FULL ? newestLosses.bad() : 0;
+    probe = probe.booking(own);
+    Causes newest = Causes.ofNewest(shed ? shedShare : 0, own).ofAProbe(0);
     return shortage.isOpen() ? newest : newest.plus(conclude(conditions));
   }
 
   /** Learns from a trial that has ended. */
   private Causes conclude(Conditions conditions) {
-    double before = model.capacity();
+    double before = model.trusted();
     long since = shortage.first().endEpochSecond();
     Conditions known = seeing(free ? conditions.withoutARate() : conditions);
     Conclusion conclusion = new Conclusion(shortage, limited, model, known);
-    Conclusion.Result result = conclusion.draw(verdict);
+    Conclusion.Result result = conclusion.draw(verdict, probe);
+    Causes causes = probe.failedRate() > 0 ? result.causes().ofAProbe(probe.booked()) : result.causes();
+    probe = probe.failed(0, model.now());
 
     model = conclusion.learned().following(conditions);
     concluded = shortage.trial();
@@ -470,7 +497,7 @@ public final class CapacityLearner {
     window = Sample.NONE;
     verdict = result.verdict();
     limited = result.limited();
-    if (model.capacity() < LARGE_FALL * before) {
+    if (model.trusted() < LARGE_FALL * before) {
       // A further fall does not hide the one that the capacity has not recovered from.
       drop =
           isDropped(before, since) && !conditions.released()
@@ -478,7 +505,7 @@ public final class CapacityLearner {
               : new Capacity.Drop(since, before, conditions.released());
       curve.clear();
     }
-    return result.causes();
+    return causes;
   }
 
   /**
@@ -500,32 +527,26 @@ public final class CapacityLearner {
     shortage = shortage.with(Losses.NONE);
   }
 
-  /**
-   * Returns the count that a probe wants now; 0 without one, as when no proof could raise the
-   * capacity.
-   */
+  /** Returns the count that a probe wants now; 0 without one. */
   public int probe(Probe.Situation now, Conditions conditions) {
     boolean allowed =
         seeing(conditions).seesOverload()
             && model.hasBegun()
             && !shortage.isOpen()
-            && !model.isCapped()
-            && model.measuredCapacity(conditions) < conditions.measured().highestCapacity();
+            && Double.isInfinite(model.cap().lifted(now.epochSecond()));
     probe = allowed ? probe.next(now, served, model, conditions) : probe.ended(now.epochSecond());
     return probe.replicas();
   }
 
-  /** Returns the load for which the last probe has shown a count to be enough; else 0. */
-  public double provenLoad(int replicas) {
-    return replicas > 0 && probe.enough() == replicas
-        ? (keepsMargin() ? 1 : ProvenRate.SAME_RATE) * probe.peak()
-        : 0;
+  /** Returns the load that a replica may be given; empty before it has begun. */
+  public Optional<AllowedLoad> allowed(Conditions conditions) {
+    return Optional.of(model).filter(LearnedReplica::hasBegun).map(known -> known.allowed(conditions));
   }
 
-  /** Returns the learner after an order for more replicas, which ends a probe. */
+  /** Returns the learner after an order for more replicas, which ends or delays a probe. */
   public CapacityLearner withoutProbe(long epochSecond) {
     CapacityLearner copy = copy();
-    copy.probe = probe.ended(epochSecond);
+    copy.probe = probe.paused(epochSecond);
     return copy;
   }
 
@@ -537,10 +558,8 @@ public final class CapacityLearner {
   public Optional<Capacity> capacity(Conditions conditions, double most, long epochSecond) {
     Objective objective = conditions.objective();
     MeasuredCapacity measured = conditions.measured();
-    double planned =
-        Math.min(
-            Math.min(objective.ceiling(), Math.min(most, measured.highestCapacity())),
-            Math.max(model.capacity(), model.measuredCapacity(conditions)));
+    // Without a request so far, only the policy tells a capacity.
+    double planned = Math.min(most, model.hasBegun() ? model.capacity(conditions) : objective.ceiling());
     return Optional.of(
             new Capacity(
                 planned,
@@ -558,11 +577,11 @@ public final class CapacityLearner {
                             1 - objective.ceiling() / (load * planned))
                         : 0,
                 curve::points))
-        .filter(any -> planned > 0);
+        .filter(any -> planned > 0 && (model.hasBegun() || Double.isFinite(objective.ceiling())));
   }
 
   private Capacity.Basis basis() {
-    if (model.isAtTheKnee()) {
+    if (model.isCapped() || model.limit().isKnown()) {
       return Capacity.Basis.LIMIT;
     }
     return model.hasServed() || model.baseline().usualSeconds() > 0
@@ -576,10 +595,13 @@ public final class CapacityLearner {
   }
 
   /** Returns the replicas that a trial wants at a load; 0 without a trial. */
-  public int trialReplicas(double load) {
-    return shortage.isOpen()
-        ? Math.max(shortage.trial().to(), (int) Math.ceil(load / model.capacity()))
-        : 0;
+  public int trialReplicas(double load, Conditions conditions) {
+    return isTrying() ? Math.max(shortage.trial().to(), (int) Math.ceil(load / model.capacity(conditions))) : 0;
+  }
+
+  /** Tells whether a scale-up test is open. */
+  public boolean isTrying() {
+    return shortage.isOpen();
   }
 
   /** Returns the round that this request has ended; else {@link Trial#NONE}. */
@@ -593,17 +615,22 @@ public final class CapacityLearner {
   }
 
   /**
-   * Returns the share of a safe rate that a capacity uses after an overload. The rest is a margin.
+   * Returns a capacity as a share of what a replica may serve. The rest is a margin: that below a cap
+   * or a limit, or that which the replicas had before any plan.
    */
-  public double usedShare(double planned) {
-    return model.hasBegun()
-        ? Math.min(1, model.usedShare() * Math.max(1, planned / model.capacity()))
-        : 1;
+  public double usedShare(double planned, Conditions conditions) {
+    if (!model.hasBegun()) {
+      return 1;
+    }
+    if (model.isCapped() || model.limit().isKnown()) {
+      return Math.min(1, planned / Math.max(model.proven(), Math.min(model.limit().rate() / AllowedLoad.STEP, AllowedLoad.STEP * model.proven())));
+    }
+    return model.allowed(conditions).isStated() || model.hasSeenTheKnee() ? 1 : 1 / (1 + Margin.LEAST_WHILE_LEARNING);
   }
 
   /** Returns the rate that a replica is known to serve well, at the usual work of a request. */
   public double usualRate(Objective objective) {
-    return Math.min(objective.ceiling(), model.provenRate().capacity(Double.MIN_NORMAL));
+    return Math.min(objective.ceiling(), model.provenRate().load().rate());
   }
 
   /** Tells whether slow responses would be a mere spike, because utilization shows room. */
@@ -613,7 +640,7 @@ public final class CapacityLearner {
 
   /** Tells whether a probe would gain nothing by taking the margin after losses. */
   public boolean keepsMargin() {
-    return model.hasSeenTheKnee() || model.limit().backoff().holds(model.now());
+    return model.hasSeenTheKnee() || model.failures().suggestAHiddenLimit();
   }
 
   /** Tells whether a trial is open, and the limits leave it no room. */
@@ -629,9 +656,10 @@ public final class CapacityLearner {
     if (failing && verdict.holds(epochSecond)) {
       return 0;
     }
-    return probe.replicas() > 0
-        ? probe.replicas()
-        : (int) Math.ceil(load / new Reach(model, conditions).safeRate(epochSecond));
+    // Requests may have become dearer since the last window.
+    double inProgress = Math.max(Slowness.MIN_IN_PROGRESS, model.inProgress());
+    double rate = Math.min(model.allowed(conditions).checkedRate(), Slowness.KNEE * inProgress / conditions.waitingSeconds());
+    return probe.replicas() > 0 ? probe.replicas() : (int) Math.ceil(load / rate);
   }
 
   /** Tells whether a recent scale-up has not reduced the errors or the latency. */

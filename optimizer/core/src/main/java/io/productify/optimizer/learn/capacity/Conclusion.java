@@ -1,5 +1,7 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.learn.capacity.RelievedHarm.Onset;
+import java.util.stream.Stream;
 import io.productify.optimizer.learn.capacity.Shortage.Losses;
 import java.util.Optional;
 
@@ -32,6 +34,9 @@ final class Conclusion {
   private final Sample harm;
   private final Sample relief;
 
+/** The rate of the probe that has started the test; 0 without one. */
+private double probedRate;
+
   Conclusion(Shortage ended, double limited, LearnedReplica model, Conditions conditions) {
     this.ended = ended;
     this.model = model;
@@ -58,7 +63,7 @@ final class Conclusion {
     return model;
   }
 
-  Result draw(Verdict before) {
+  Result draw(Verdict before, Probe probe) { probedRate = probe.failedRate();
     boolean expired = ended.trial().result() == Trial.Result.EXPIRED;
     boolean lacked =
         hasHelpedOnce()
@@ -138,7 +143,7 @@ final class Conclusion {
       return before;
     }
     if (!ended.hasRoom() && found == 0 && isMild(full)) {
-      model = new RelievedHarm(model, relief, relief, 0, conditions).measured(false);
+      model = new RelievedHarm(model, relief, relief, Onset.NONE, conditions).measured(false);
     } else if (found > 0 || (!full && !ended.hasRoom())) {
       Sample explained = ended.hasRoom() ? relief.withoutBadRequests() : relief;
       return before.followedBy(explained, explained, limiter(), UNTRIED_HOLD_SECONDS);
@@ -159,7 +164,7 @@ final class Conclusion {
       boolean helped = ended.trial().hasHelped();
       model =
           new RelievedHarm(
-                  model, helped && hasHelpedOnce() ? ended.relieved() : harm, relief, 0, conditions)
+                  model, helped && hasHelpedOnce() ? ended.relieved() : harm, relief, Onset.NONE, conditions)
               .measured(helped);
     }
   }
@@ -172,12 +177,15 @@ final class Conclusion {
             conditions.objective(),
             knee.usual(),
             knee.errorDrift());
-    double firstAnswered = (1 - ended.first().failedShare()) * ended.first().load();
+    boolean severe =
+        Stream.of(ended.first(), ended.relieved(), harm).anyMatch(each -> each.requests() > 0 && knee.queues(each))
+            && ended.losses().bad() > Unloaded.FEW_ERRORS * ended.losses().requests();
+    Onset onset = new Onset((1 - ended.first().failedShare()) * ended.first().load(), probedRate, severe);
     Optional<RelievedHarm> shortage =
         ended.relievedHarms().stream()
             .map(each -> each.withoutRefusals(found))
             .filter(each -> each.requests() > 0 && unloaded.isClearlyPassed(each))
-            .map(each -> new RelievedHarm(model, each, relief, firstAnswered, conditions))
+            .map(each -> new RelievedHarm(model, each, relief, onset, conditions))
             .filter(each -> each.cause() != RelievedHarm.Cause.ELSEWHERE)
             .findFirst();
     model = shortage.map(RelievedHarm::learned).orElse(model);
@@ -194,7 +202,7 @@ final class Conclusion {
         0,
         found > 0 && !lacked ? 0 : Math.max(0, losses.refused() - found * losses.refusedSeconds()),
         lost,
-        Math.min(lost, losses.avoidable()),
+        Math.min(lost, losses.avoidable()), 0,
         corrected);
   }
 }

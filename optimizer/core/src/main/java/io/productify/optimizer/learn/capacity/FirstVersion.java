@@ -73,13 +73,5 @@ record FirstVersion(Checkpoint document) {
         Shortage.Losses.NONE);
   }
 
-  /** A shortage that waited for a second one lowers the capacity at once. */
-  LearnedReplica confirmDoubt(LearnedReplica model) {
-    return document.number("replica.doubt.proven_rate", 0) > 0 && model.hasBegun()
-        ? model.with(
-            model
-                .provenRate()
-                .lowered(model.proven(), model.seconds(), document.whole("replica.doubt.since", 0)))
-        : model;
-  }
+
 }

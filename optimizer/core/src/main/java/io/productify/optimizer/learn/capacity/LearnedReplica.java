@@ -1,5 +1,7 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
+import io.productify.optimizer.learn.resource.Work;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
@@ -7,21 +9,27 @@ import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.load.Slowness;
 
 /**
- * The three values that give the capacity of a replica. Plans use the lower of the proven rate and
- * the cap. {@link Proof} and {@link RelievedHarm} have the transitions, and {@code
- * replica-cases.txt} an example of each. Immutable.
+ * All that gives the capacity of a replica. {@link Proof} and {@link RelievedHarm} have the
+ * transitions, and {@code replica-cases.txt} an example of each. Immutable.
  *
+ * @param stated the rate of the policy, with the work of a request when it was set
  * @param lastServed the last healthy window
- * @param bottleneck matters only where a resource is measured
+ * @param measured the work of a request by its resources; not saved
  */
 record LearnedReplica(
-    Baseline baseline, ProvenRate provenRate, Cap cap, Sample lastServed, Bottleneck bottleneck) {
+    Baseline baseline, ProvenRate provenRate, ReplicaLoad stated, Failures failures, Sample lastServed, Work measured) {
 
   static final LearnedReplica NONE =
-      new LearnedReplica(Baseline.NONE, ProvenRate.NONE, Cap.NONE, Sample.NONE, Bottleneck.NONE);
+      new LearnedReplica(Baseline.NONE, ProvenRate.NONE, ReplicaLoad.NONE, Failures.NONE, Sample.NONE, Work.UNKNOWN);
 
   /** From this stretch on, requests clearly wait. */
-  private static final double CLEAR_WAITING = 1.2;
+  static final double CLEAR_WAITING = 1.2;
+
+  /** The work of a request varies by up to this factor without a cause. */
+  private static final double WORK_NOISE = 1.1;
+
+  /** Every server has one worker, and with so many requests in progress even that one has room. */
+  private static final double NEARLY_IDLE = 0.3;
 
   /**
    * A load that has grown by this factor, while its response time has fallen by it, brings no work.
@@ -31,10 +39,9 @@ record LearnedReplica(
   /** A resource that allows more than this multiple of the proven rate is hardly the limit. */
   private static final double FARTHEST_TARGET = 5;
 
-  /** Begins with a rate that may be wrong, and a capacity of at least that. */
-  static LearnedReplica of(double rate, double capacity, double unloadedSeconds, long epochSecond) {
-    return NONE.with(Baseline.NONE.withSeconds(unloadedSeconds).at(epochSecond))
-        .with(new ProvenRate(rate, rate * unloadedSeconds, capacity, 1, epochSecond, Limit.NONE));
+  /** Begins with a rate that may be wrong. */
+  static LearnedReplica of(double rate, double unloadedSeconds, long epochSecond) {
+    return NONE.with(Baseline.NONE.withSeconds(unloadedSeconds).at(epochSecond)).proving(rate);
   }
 
   /** Begins anew with what a history has shown. */
@@ -43,20 +50,10 @@ record LearnedReplica(
     double rate = Math.max(shown.safeRate(), shown.isLimit() ? 0 : proven());
     double median = past.hours().medianSeconds() > 0 ? past.hours().medianSeconds() : usualSeconds;
     double seconds = past.hours().secondsAt(now()) > 0 ? past.hours().secondsAt(now()) : median;
+    double inProgress = Math.max(
+        past.concurrency() * shown.safeRate() / shown.requestsPerSecond(), rate * Math.min(seconds, median));
     return with(baseline.with(past.hours()).withSeconds(seconds))
-        .with(
-            new ProvenRate(
-                rate,
-                Math.max(
-                    past.concurrency() * shown.safeRate() / shown.requestsPerSecond(),
-                    rate * Math.min(seconds, median)),
-                shown.isLimit() ? rate : capacity(),
-                stretch(),
-                now(),
-                shown.isLimit()
-                    ? new Limit(
-                        shown.requestsPerSecond(), shown.requestsPerSecond(), seconds, Backoff.NONE)
-                    : limit()));
+        .with(new ProvenRate(new ReplicaLoad(rate, Work.UNKNOWN.withResponseSeconds(inProgress)), stretch(), now()), ReplicaLoad.NONE);
   }
 
   /** Goes on to the time of a plan. The cap of a document without a time begins now. */
@@ -64,23 +61,35 @@ record LearnedReplica(
     if (!hasBegun()) {
       return this;
     }
-    Baseline next = baseline.at(epochSecond);
-    return new LearnedReplica(
-        next,
-        provenRate.with(limit().slowerBy(next.seconds() / seconds())),
-        now() == 0 && cap.rate() > 0
-            ? new Cap(cap.rate(), new Backoff(epochSecond, cap.backoff().seconds()))
-            : cap,
-        lastServed,
-        bottleneck);
+    LearnedReplica next = with(baseline.at(epochSecond));
+    return now() == 0 && cap().rate() > 0
+        ? next.with(failures.with(new Cap(cap().rate(), new Backoff(epochSecond, cap().backoff().seconds()))))
+        : next;
   }
 
   LearnedReplica with(Baseline other) {
-    return new LearnedReplica(other, provenRate, cap, lastServed, bottleneck);
+    return new LearnedReplica(other, provenRate, stated, failures, lastServed, measured);
   }
 
   LearnedReplica with(ProvenRate other) {
-    return new LearnedReplica(baseline, other, cap, lastServed, bottleneck);
+    return with(other, stated);
+  }
+
+  private LearnedReplica with(ProvenRate proven, ReplicaLoad limit) {
+    return new LearnedReplica(baseline, proven, limit, failures, lastServed, measured);
+  }
+
+  LearnedReplica with(Failures other) {
+    return new LearnedReplica(baseline, provenRate, stated, other, lastServed, measured);
+  }
+
+  LearnedReplica afterServing(Sample window) {
+    return new LearnedReplica(baseline, provenRate, stated, failures, window, measured);
+  }
+
+  /** Another setting may be tried, whatever the last one has led to. */
+  LearnedReplica afterANewSetting() {
+    return with(provenRate, ReplicaLoad.NONE).with(failures.with(Limit.NONE));
   }
 
   /**
@@ -89,91 +98,82 @@ record LearnedReplica(
    */
   LearnedReplica measured(Baseline next) {
     boolean faster = Limit.SAME_SPEED * next.seconds() < seconds();
-    return new LearnedReplica(
-        next,
-        provenRate.with(limit().at(next.seconds())).withStretch(faster ? 1 : stretch()),
-        faster ? Cap.NONE : cap,
-        lastServed,
-        bottleneck);
+    return with(next)
+        .with(provenRate.withStretch(faster ? 1 : stretch()))
+        .with(faster ? failures.with(Suspicion.NONE, Cap.NONE) : failures);
   }
 
-  /**
-   * Learns from harm at a rate that was proven. That sets a cap. It lowers the proven rate only if
-   * it has returned twice, or if that rate was a guess.
-   *
-   * @param full whether the replicas were seen to be full
-   */
-  LearnedReplica capped(Limit found, double safe, boolean full, long beganEpochSecond) {
-    Cap next = hasServed() ? cap.after(safe, full, beganEpochSecond, now()) : cap;
-    LearnedReplica capped = new LearnedReplica(baseline, provenRate, next, lastServed, bottleneck);
-    return next.isConfirmed() || !hasServed()
-        ? capped.with(provenRate.with(limit().and(found))).lowered(safe)
-        : capped;
+  /** Sets a cap after a first failure, which may be a coincidence. */
+  LearnedReplica suspecting(Suspicion found, Cap cap) {
+    return with(failures.with(found, cap));
   }
 
-  /**
-   * Returns a limit that is found now. Above the highest rate it outlasts a slow time, which does
-   * not explain it.
-   */
-  Limit limitAt(double rate, double throughput) {
-    boolean anyway = throughput > provenRate.highest() && baseline.usualSeconds() > 0;
-    return Limit.of(
-        rate, throughput, anyway ? Math.min(seconds(), baseline.usualSeconds()) : seconds(), now());
+  /** Keeps plans at a safe rate below one that has failed. */
+  LearnedReplica limited(double rate, double safe, boolean severe) {
+    double usual = baseline.usualSeconds() > 0 ? Math.min(seconds(), baseline.usualSeconds()) : seconds();
+    // Only a higher rate than ever was served is too much at the usual response time too.
+    Work request = measured.withResponseSeconds(rate > provenRate.load().rate() ? usual : seconds());
+    return lowered(safe).with(failures.with(Suspicion.NONE, Cap.NONE).with(new Limit(rate, request, severe)));
   }
 
-  /**
-   * The rate of a probe that did harm is a limit whatever its trial finds, which retries and a
-   * backlog may mislead.
-   */
-  LearnedReplica afterAFailedProbe(Sample harm) {
-    double rate = lastLoad() / harm.replicas();
-    return rate > proven() ? with(provenRate.with(limit().and(limitAt(rate, rate)))) : this;
+  /** Ends what was proven at longer response times than some, because those hold workers. */
+  LearnedReplica slowerThan(double seconds) {
+    ReplicaLoad load = provenRate.load();
+    return with(
+        provenRate.with(load.withSeconds(Math.min(load.seconds(), seconds))),
+        stated.withSeconds(Math.min(stated.seconds(), seconds)));
   }
 
-  /** Adds a rate that was served well, unless a lower one has lately done harm. */
+  /** Adds a rate that was served well. */
   LearnedReplica proving(double rate) {
-    ProvenRate next = provenRate.proving(rate, seconds(), now());
-    return limit().backoff().holds(now()) && rate >= limit().rate()
-        ? this
-        : with(next.withCapacity(next.capacity(seconds()), seconds()));
+    return rate > proven() ? with(provenRate.proving(rate, work(), now())) : this;
   }
 
   LearnedReplica lowered(double rate) {
-    return with(provenRate.lowered(rate, seconds(), now()));
+    return with(provenRate.lowered(Math.min(1, rate / proven()), now()));
   }
 
-  LearnedReplica with(Bottleneck other) {
-    return new LearnedReplica(baseline, provenRate, cap, lastServed, other);
-  }
+
 
   /** Tells whether a resource is measured, and no other limit is suspected. */
   boolean trustsUtilization(Conditions conditions) {
-    return conditions.measured().limiting().isPresent() && !bottleneck.isSuspected();
+    return conditions.measured().limiting().isPresent() && !failures.suggestAHiddenLimit();
   }
 
-  /** Returns the capacity that the user vouches for, until a lower limit is confirmed; else 0. */
-  double statedCapacity(Conditions conditions) {
-    return bottleneck.confirmed() ? 0 : conditions.measured().statedCapacity();
+  AllowedLoad allowed(Conditions conditions) {
+    MeasuredCapacity resources = conditions.measured();
+    double rate =
+        stated.rate() > 0
+            ? Math.min(stated.rate(), Math.max(proven(), stated.rateAt(sureWork())))
+            : conditions.objective().ceiling();
+    double idle = conditions.seesOverload() ? Math.min(NEARLY_IDLE / seconds(), resources.idleRate(NEARLY_IDLE)) : 0;
+    AllowedLoad allowed =
+        new AllowedLoad(
+            proven(),
+            Math.min(rate, resources.statedCapacity()),
+            Math.max(resources.earlierCapacity(), idle),
+            Math.min(resources.highestCapacity(), cap().lifted(now())));
+    return limit().isKnown() ? allowed.afterAFailure() : allowed;
   }
 
-  /**
-   * Returns the capacity that the resources give without a proof; 0 if they give none. That of an
-   * exported limit stays below a cap, and within one step of the proven rate, because a faster
-   * release may uncover another limit.
-   */
-  double measuredCapacity(Conditions conditions) {
-    double exported =
-        bottleneck.ruledOut() && isNearAResource(conditions)
-            ? Math.min(
-                Math.min(conditions.measured().targetCapacity(), cap.lifted(now())),
-                trusted() / Slowness.LIGHT_LOAD)
-            : 0;
-    return Math.max(statedCapacity(conditions), exported);
+  /** Returns the rate to plan with. What replicas have had in their first hour bounds no limit. */
+  double capacity(Conditions conditions) {
+    return isNew() ? allowed(conditions).rate() : allowed(conditions).likelyRate();
+  }
+
+  /** Tells whether the service is known to have no spikes of its response time, or else of errors. */
+  boolean isQuiet(boolean waiting) {
+    return !isNew() && (waiting ? baseline.noise().spike() : baseline.noise().burst()) == 0;
+  }
+
+  /** Tells whether it has no history, and has seen less than an hour or two itself. */
+  boolean isNew() {
+    return baseline.hours().hours().size() <= 2;
   }
 
   private boolean isNearAResource(Conditions conditions) {
     return conditions.measured().limiting().isPresent()
-        && conditions.measured().targetRate() < FARTHEST_TARGET * provenRate.highest();
+        && conditions.measured().targetRate() < FARTHEST_TARGET * provenRate.load().rate();
   }
 
   /** Tells whether a measured resource is likely the limit, because it is near the proven rate. */
@@ -182,27 +182,50 @@ record LearnedReplica(
   }
 
   /**
-   * Responses that get slower without using more of a near resource lower no capacity, until
-   * another limit is confirmed.
+   * Takes the work of a request from the resources. Responses that get slower without using more of
+   * a near resource lower no capacity, until another limit has shown.
    */
   LearnedReplica following(Conditions conditions) {
-    return isNearAResource(conditions) && !bottleneck.confirmed()
-        ? with(provenRate.keptAt(seconds()))
-        : this;
+    if (!hasBegun()) {
+      return this;
+    }
+    Work near = conditions.measured().workBelow(FARTHEST_TARGET * provenRate.load().rate());
+    Work request = near.withResponseSeconds(seconds());
+    double typed = conditions.objective().ceiling();
+    ReplicaLoad proven = provenRate.load();
+    ReplicaLoad limit =
+        Double.isInfinite(typed)
+            ? ReplicaLoad.NONE
+            : stated.rate() > 0 && hasServed()
+                ? stated.times(typed / stated.rate())
+                : ReplicaLoad.of(typed, request).withSeconds(Math.max(seconds(), proven.seconds()));
+    double kept = isNearAResource(conditions) && !limit().isKnown() && !failures.timeMatters() ? seconds() : 0;
+    Work slowest = near.withResponseSeconds(baseline.noise().factor(2) * Math.max(seconds(), baseline.usualSeconds()));
+    return new LearnedReplica(
+        baseline,
+        provenRate.with(proven.withSeconds(Math.max(kept, proven.seconds())).completedBy(request)),
+        limit.withSeconds(Math.max(kept, limit.seconds())).completedBy(request),
+        failures.with(limit().at(slowest)),
+        lastServed,
+        near);
   }
 
   /**
-   * Tells whether a window is too light for a queue, so that it shows the unloaded time. While
-   * another limit may come first, utilization tells that only near the rates of the baseline.
+   * Tells whether a window shows the unloaded time, because its rate is too light for a queue, or no
+   * higher one is ever planned. While another limit may come first, utilization tells that only near
+   * the rates of the baseline.
    */
   boolean isLight(Sample window, Conditions conditions) {
+    if (!conditions.setsCapacity()) {
+      return hadRoomFor(window, conditions) || isLight(window);
+    }
+    AllowedLoad allowed = allowed(conditions);
+    boolean usual = !allowed.isStated() && allowed.rate() <= proven() && window.rate() <= trusted() && !hasSeenTheKnee() && !failures.suspicion().isOpen();
     boolean byUtilization =
-        conditions.setsCapacity()
-            ? isBoundByAResource(conditions)
-                && (measuredCapacity(conditions) > 0 || baseline.unloaded().covers(window))
-                && window.rate() <= Slowness.LIGHT_LOAD * conditions.measured().targetRate()
-            : hadRoomFor(window, conditions);
-    return byUtilization || isLight(window);
+        isBoundByAResource(conditions)
+            && (Double.isFinite(conditions.measured().statedCapacity()) || baseline.unloaded().covers(window))
+            && window.rate() <= Slowness.LIGHT_LOAD * conditions.measured().targetRate();
+    return usual || byUtilization || isLight(window);
   }
 
   long now() {
@@ -215,33 +238,37 @@ record LearnedReplica(
   }
 
   double proven() {
-    return provenRate.rate(seconds());
+    return provenRate.load().rateAt(sureWork());
   }
 
-  double capacity() {
-    return Math.min(provenRate.capacity(seconds()), cap.lifted(now()));
+  private Work work() {
+    return measured.withResponseSeconds(seconds());
   }
+
+  /** Returns the work of a request less its noise, so that noise adds no replica. */
+  private Work sureWork() {
+    return new Work(
+        seconds() / Math.min(WORK_NOISE, baseline.noise().factor(1)),
+        measured.cpuSeconds() / WORK_NOISE,
+        measured.workerSeconds() / WORK_NOISE,
+        measured.perCore());
+  }
+
+
 
   /** Returns the proven rate, or a lower cap. */
   double trusted() {
-    return Math.min(proven(), cap.lifted(now()));
+    return Math.min(proven(), cap().lifted(now()));
   }
 
-  /**
-   * A cap leaves a part of the proven rate unused, and that may lie below what full replicas have
-   * shown.
-   */
-  double usedShare() {
-    double shown = limit().safeRate(now()) * Math.min(1, limit().unloadedSeconds() / seconds());
-    return trusted() / Math.max(proven(), Math.min(shown, ProvenRate.MAX_RISE * proven()));
-  }
+
 
   boolean isCapped() {
     return trusted() < proven();
   }
 
   boolean hasBegun() {
-    return proven() > 0 && provenRate.planned() > 0;
+    return proven() > 0 && provenRate.load().seconds() > 0;
   }
 
   /** Until a window has been healthy, the proven rate is a guess. */
@@ -250,8 +277,10 @@ record LearnedReplica(
   }
 
   Limit limit() {
-    return provenRate.limit();
-  }
+    return failures.limit();
+}
+
+Cap cap() { return failures.cap(); }
 
   double stretch() {
     return provenRate.stretch();
@@ -274,18 +303,21 @@ record LearnedReplica(
   }
 
   /** Classifies a sample for which replicas had room. */
-  Baseline.Signal classifyWithRoom(Sample sample, Objective objective) {
-    return baseline.expectingSpikes().classify(sample, knows(sample), objective);
+  Baseline.Signal classifyWithRoom(Sample sample, Conditions conditions) { return baseline.expectingSpikes().classify(sample, knows(sample, conditions), conditions.objective());
   }
 
   /**
-   * Above the capacity, as in a probe, or above a cap that lifts, an overload is likelier than a
+   * Above the capacity, or above a cap that lifts, an overload is likelier than a
    * spike.
    */
-  Baseline.Signal classify(Sample sample, Objective objective) {
-    boolean above = sureRate(sample) > ProvenRate.SAME_RATE * capacity();
-    Baseline usual = cap.isLifting(now()) ? baseline.impatient() : baseline;
-    return (above ? baseline.withoutSpikes() : usual).classify(sample, knows(sample), objective);
+  Baseline.Signal classify(Sample sample, Conditions conditions) { boolean above = isAboveTheCapacity(sample, conditions); Baseline usual = cap().isLifting(now()) ? baseline.impatient() : baseline;
+    return (above ? baseline.withoutSpikes() : usual).classify(sample, knows(sample, conditions), conditions.objective());
+  }
+
+  /** Plans keep the mean load below a capacity that the user has stated, and near a served one. */
+  private boolean isAboveTheCapacity(Sample sample, Conditions conditions) {
+    double slack = allowed(conditions).isStated() || isCapped() ? 1 : 1 + ProvenRate.MARGIN;
+    return sureRate(sample) > ProvenRate.SAME_RATE * slack * capacity(conditions);
   }
 
   /** Returns the rate of a sample without the retries of its errors, and without its chance. */
@@ -293,16 +325,12 @@ record LearnedReplica(
     return sample.goodRate() / (1 + 1 / Math.sqrt(sample.requests()));
   }
 
-  /** Tells whether replicas have served the rate of a sample well. */
-  boolean knows(Sample sample) {
-    return hasServed()
-        && sureRate(sample) <= Math.max(capacity(), ProvenRate.SAME_RATE * trusted());
+  /** Tells whether a sample has a rate that plans give to replicas which have served well. */
+  boolean knows(Sample sample, Conditions conditions) {
+    return hasServed() && !isAboveTheCapacity(sample, conditions);
   }
 
-  /** A limit far above the capacity says nothing about where the knee is. */
-  boolean isAtTheKnee() {
-    return isCapped() || capacity() > Slowness.LIGHT_LOAD * limit().throughput();
-  }
+
 
   /**
    * Tells whether requests have waited at the proven rate, which is otherwise merely the highest
@@ -344,7 +372,7 @@ record LearnedReplica(
     double usual =
         Math.min(
             lastServed.responseSeconds(),
-            stretch() * Math.min(ofTheHour, provenRate.concurrencyLimit() / provenRate.highest()));
+            stretch() * Math.min(ofTheHour, provenRate.load().seconds()));
     return sample.load() > FREE_LOAD * lastServed.load()
         && FREE_LOAD * baseline.noise().factor(2) * sample.responseSeconds() < usual
         && Math.abs(sample.endEpochSecond() - lastServed.endEpochSecond())
@@ -357,8 +385,9 @@ record LearnedReplica(
             new LearnedReplica(
                 baseline.exchange(state),
                 provenRate.exchange(state),
-                cap.exchange(state.part("cap")),
+                stated.exchange(state.part("stated")),
+                failures.exchange(state),
                 lastServed.exchange(state, "last_served"),
-                bottleneck.exchange(state.part("bottleneck"))));
+                measured));
   }
 }

@@ -11,28 +11,15 @@ record LoweredRate(Checkpoint state) {
       return saved;
     }
     ProvenRate lowered = saved.provenRate();
-    double before = state.number("former_rate", 0);
-    double factor = before / lowered.highest();
-    Limit harm = Limit.NONE.exchange(state.part("suspect"));
+    double factor = state.number("former_rate", 0) / lowered.load().rate();
+    Checkpoint harm = state.part("suspect");
+    boolean holds = harm.number("rate", 0) > 0 && Backoff.NONE.exchange(harm).holds(saved.lastServed().endEpochSecond());
     double cap =
         Math.min(
-            factor > 1 ? saved.capacity() : Double.POSITIVE_INFINITY,
-            harm.backoff().holds(saved.lastServed().endEpochSecond())
-                ? harm.rate() / (1 + ProvenRate.MARGIN)
-                : Double.POSITIVE_INFINITY);
-    return new LearnedReplica(
-        saved.baseline(),
-        factor > 1
-            ? new ProvenRate(
-                before,
-                factor * lowered.concurrencyLimit(),
-                Math.max(before, lowered.planned()),
-                state.number("former_stretch", 1),
-                lowered.sinceEpochSecond(),
-                lowered.limit())
-            : lowered,
-        Double.isFinite(cap) ? new Cap(cap, new Backoff(0, Cap.FIRST_SECONDS)) : Cap.NONE,
-        saved.lastServed(),
-        saved.bottleneck());
+            factor > 1 ? saved.trusted() : Double.POSITIVE_INFINITY,
+            holds ? harm.number("rate", 0) / (1 + ProvenRate.MARGIN) : Double.POSITIVE_INFINITY);
+    return saved
+        .with(factor > 1 ? lowered.with(lowered.load().times(factor)).withStretch(state.number("former_stretch", 1)) : lowered)
+        .with(saved.failures().with(Double.isFinite(cap) ? new Cap(cap, new Backoff(0, Cap.FIRST_SECONDS)) : Cap.NONE));
   }
 }

@@ -3,10 +3,12 @@ package io.productify.optimizer.learn.capacity;
 import io.productify.optimizer.load.Slowness;
 
 /**
- * Learns from some minutes without a trial. A healthy window proves its rate, and one beyond the
- * knee bounds it.
+ * Learns from some minutes without a trial. A healthy window proves a rate, and one beyond the knee
+ * bounds it.
+ *
+ * @param testedRate the rate that a probe is trying; 0 without one
  */
-record Proof(Sample window, Conditions conditions) {
+record Proof(Sample window, Conditions conditions, double testedRate) {
 
   /**
    * The weight of a window in the stretch, if its rate is neither light nor near the proven one.
@@ -14,16 +16,42 @@ record Proof(Sample window, Conditions conditions) {
   private static final double DISTANT_WEIGHT = 0.1;
 
   LearnedReplica update(LearnedReplica known) {
+    if (madeRequestsWait(known)) {
+      double rate = window.rate();
+      return known.isQuiet(true) || known.failures().suspicion().isConfirmedBy(rate)
+          ? known.limited(rate, rate / AllowedLoad.STEP, false)
+          : suspected(known, known.proven(), true);
+    }
     boolean light = known.isLight(window, conditions);
     LearnedReplica replica =
         known.measured(
             known.baseline().after(window, known.lastServed(), light, conditions.objective()));
-    return switch (replica.classify(window, conditions.objective())) {
+    return switch (replica.classify(window, conditions)) {
       case HEALTHY ->
           served(replica.with(replica.provenRate().withStretch(stretch(replica, light))));
       case BEYOND_THE_KNEE, HARM -> exceeded(replica);
       case UNSURE, NOISE -> replica;
     };
+  }
+
+  /**
+   * Tells whether the step of a probe has clearly slowed the responses. Noise changes far less from
+   * one window to the next than around the baseline, so this shows before the knee does.
+   */
+  boolean madeRequestsWait(LearnedReplica replica) {
+    Knee knee = replica.knee(conditions.objective());
+    Sample before = replica.lastServed();
+    double chance = 1 / Math.sqrt(window.requests());
+    return testedRate > 0
+        && window.rate() > Math.max(replica.proven(), before.rate())
+        && conditions.objective().latency().isEmpty()
+        && knee.stretch(window) > (LearnedReplica.CLEAR_WAITING + chance) * Math.max(1, knee.stretch(before));
+  }
+
+  private LearnedReplica suspected(LearnedReplica replica, double safe, boolean full) {
+    return replica.suspecting(
+        new Suspicion(window.rate(), false, replica.now(), 0),
+        replica.cap().after(safe, full, replica.now(), replica.now()));
   }
 
   private double stretch(LearnedReplica replica, boolean light) {
@@ -47,37 +75,31 @@ record Proof(Sample window, Conditions conditions) {
     boolean outgrown =
         !replica.cap().isLifting(replica.now())
             && replica.cap().rate() < Slowness.LIGHT_LOAD * surely;
+    Failures known = replica.failures();
+Suspicion left = known.suspicion().afterServing(window);
+boolean refuted = known.suspicion().isOpen() && !left.isOpen();
     LearnedReplica next =
-        new LearnedReplica(
-            replica.baseline(),
-            replica.provenRate().with(replica.limit().served(surely, replica.now())),
-            outgrown ? Cap.NONE : replica.cap(),
-            window,
-            replica.bottleneck().afterServing(window, conditions.measured().targetRate()));
-    return conditions.seesOverload() ? next.with(proven(next)) : next;
+        replica
+            .afterServing(window)
+            .with(
+                known
+                    .with(left, refuted || outgrown ? Cap.NONE : known.cap())
+                    .with(known.limit().afterServing(surely)));
+    return conditions.seesOverload() ? next.proving(provenRate(next)) : next;
   }
 
-  /** A window that was faster than usual proves only the concurrency that it had. */
-  private ProvenRate proven(LearnedReplica replica) {
-    long now = replica.now();
-    Limit limit = replica.limit();
-    double seconds = replica.seconds();
-    double most =
-        Math.min(
-            Math.min(
-                Math.max(
-                    ProvenRate.MAX_RISE * replica.capacity(), conditions.measured().targetRate()),
-                conditions.objective().ceiling()),
-            limit.backoff().holds(now)
-                ? limit.rate() / ProvenRate.SAME_RATE
-                : Double.POSITIVE_INFINITY);
-    double rate = Math.min(most, window.rate() * Math.min(1, window.responseSeconds() / seconds));
-    double margin = limit.isFresh(now) ? 0 : new Reach(replica, conditions).margin();
-    return replica
-        .provenRate()
-        .proving(rate, seconds, now)
-        .withCapacity(
-            Math.max(replica.provenRate().capacity(seconds), rate * (1 + margin)), seconds);
+  /**
+   * A rate that no plan or probe has chosen is a peak, and proves only a part of itself. So a surge
+   * raises the proven rate, and the noise around a plan does not. A window that was faster than
+   * usual proves only the concurrency that it had.
+   */
+  private double provenRate(LearnedReplica replica) {
+    double speed = window.responseSeconds() * replica.baseline().noise().factor(1) / replica.seconds();
+    double rate = window.rate() * Math.min(1, speed);
+    double chosen = Math.max(testedRate, replica.capacity(conditions));
+    return Math.max(
+        Math.min(rate, chosen),
+        Math.min(ProvenRate.SAFE_UTILIZATION * rate, ProvenRate.MAX_RISE * chosen));
   }
 
   /**
@@ -90,34 +112,24 @@ record Proof(Sample window, Conditions conditions) {
   }
 
   /**
-   * Learns from a window beyond the knee, if its rate is near the capacity and is not proven, or a
-   * cap has just let it through. No trial confirms it, so it takes at most a fifth of the capacity,
-   * and none while utilization tells the limit.
+   * Learns from a window beyond the knee, if plans allow its rate although it is not proven, or a
+   * cap has just let it through. No trial confirms it, so it takes at most a fifth of that rate, and
+   * nothing while utilization tells the limit.
    */
   LearnedReplica exceeded(LearnedReplica replica) {
     double rate = window.rate();
-    if (replica.trustsUtilization(conditions)) {
+    Knee knee = replica.knee(conditions.objective());
+    boolean untried = rate > ProvenRate.SAME_RATE * replica.proven() && rate <= replica.capacity(conditions);
+    boolean returned =
+        replica.cap().isLifting(replica.now())
+            && rate > replica.cap().rate()
+            && (knee.queues(window) || knee.violatesSlo(window));
+    if (replica.trustsUtilization(conditions) || !isConclusive(replica) || !(untried || returned)) {
       return replica;
     }
-    Limit found = replica.limitAt(rate, rate);
-    Knee knee = replica.knee(conditions.objective());
-    if (isConclusive(replica)
-        && rate > Math.max(replica.proven(), ProvenRate.SAFE_UTILIZATION * replica.capacity())) {
-      return replica.with(
-          replica
-              .provenRate()
-              .with(replica.limit().and(found))
-              .withCapacity(replica.provenRate().capacity(replica.seconds()), replica.seconds()));
-    }
-    return isConclusive(replica)
-            && replica.cap().isLifting(replica.now())
-            && rate > replica.cap().rate()
-            && (knee.queues(window) || knee.violatesSlo(window))
-        ? replica.capped(
-            found,
-            Math.max(replica.cap().rate(), ProvenRate.SAFE_UTILIZATION * rate),
-            knee.queues(window),
-            replica.now())
-        : replica;
+    double safe = untried ? Math.max(replica.proven(), ProvenRate.SAFE_UTILIZATION * rate) : Math.max(replica.cap().rate(), ProvenRate.SAFE_UTILIZATION * rate);
+    return replica.failures().suspicion().isConfirmedBy(rate)
+        ? replica.limited(rate, safe, false)
+        : suspected(replica, safe, knee.queues(window));
   }
 }

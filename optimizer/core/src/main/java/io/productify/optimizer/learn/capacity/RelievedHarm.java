@@ -1,18 +1,26 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.learn.latency.Noise;
 import io.productify.optimizer.load.Slowness;
 
 /**
  * Finds the cause of a harm that has ended at a lower rate, and learns from it.
  *
- * @param firstAnswered the good answers per second at its beginning
+ * @param onset how it began
  */
 record RelievedHarm(
-    LearnedReplica replica,
-    Sample harm,
-    Sample relief,
-    double firstAnswered,
-    Conditions conditions) {
+    LearnedReplica replica, Sample harm, Sample relief, Onset onset, Conditions conditions) {
+
+  /**
+   * The beginning and the extent of a harm.
+   *
+   * @param answered the good answers per second at its beginning
+   * @param probedRate the rate of the probe that it has ended; 0 without one
+   * @param severe whether requests have both waited and failed
+   */
+  record Onset(double answered, double probedRate, boolean severe) {
+    static final Onset NONE = new Onset(0, 0, false);
+  }
 
   /** A replica with fewer requests in progress is not short, whatever its requests suffer. */
   private static final double IDLE = Slowness.MIN_IN_PROGRESS / 2;
@@ -48,48 +56,54 @@ record RelievedHarm(
   }
 
   /**
-   * Where a resource is measured, a shortage teaches only if that had room, and only once it has
-   * come back.
+   * Learns nothing from a full resource, because its utilization tells the limit. A rate that was
+   * allowed is suspected at first, and a limit if it fails again or the evidence is conclusive.
    */
   LearnedReplica learned() {
-    if (conditions.measured().limiting().isEmpty() || cause() == Cause.ELSEWHERE) {
-      return bounded();
-    }
-    if (conditions.measured().wasFullSince(harm.beginEpochSecond())) {
+    if (cause() == Cause.ELSEWHERE || conditions.measured().wasFullSince(harm.beginEpochSecond())) {
       return replica;
     }
-    Bottleneck next = replica.bottleneck().afterRelief(throughput(), replica.now());
-    return (next.confirmed() ? bounded() : replica).with(next);
+    boolean higher = cause() == Cause.HIGHER_RATE;
+    double failed = onset.probedRate > 0 ? onset.probedRate : throughput();
+    double shown = (queued() ? utilization() : Slowness.LIGHT_LOAD) * good();
+    LearnedReplica next = higher && conditions.measuresRate() ? replica.proving(shown) : replica;
+    if (higher && onset.probedRate == 0 && failed > replica.allowed(conditions).rate()) {
+      return next;
+    }
+    // A step may have gone far beyond the knee, and the one before it may have been near.
+    double knee = onset.probedRate > 0 ? Math.min(failed, AllowedLoad.STEP * next.proven()) : failed;
+    double below = higher && !queued() && !onset.severe ? failed / ProvenRate.SAME_RATE : utilization() * knee;
+    if (isConclusive(failed)) {
+      return next.limited(failed, below, onset.severe);
+    }
+    // Until a window was healthy, the proven rate is only a guess.
+    double safe = Math.min(next.proven(), higher ? below : safe());
+    return (next.hasServed() ? next : next.lowered(safe))
+        .suspecting(
+            new Suspicion(failed, onset.severe, next.now(), 0),
+            next.cap().after(safe, wereFull(), harm.beginEpochSecond(), next.now()));
+  }
+
+  /**
+   * Tells whether a failure is no coincidence. It is the second one, or it has come on the way to a
+   * stated limit, and is unlike the noise of the service.
+   */
+  private boolean isConclusive(double failed) {
+    
+    AllowedLoad allowed = replica.allowed(conditions);
+    boolean onTheWay = onset.probedRate > 0 || (allowed.isStated() && allowed.stated() > AllowedLoad.STEP * AllowedLoad.STEP * replica.proven() && (1 + ProvenRate.MARGIN) * offered() > replica.proven());
+    return (replica.failures().suspicion().isConfirmedBy(failed) && !replica.cap().backoff().holds(harm.beginEpochSecond()))
+        || (onTheWay && onset.severe && !replica.limit().severe())
+        || (onset.probedRate > 0 && replica.isQuiet(queued()));
   }
 
   private double throughput() {
     return collapsed() ? offered() : good();
   }
 
-  private LearnedReplica bounded() {
-    Limit found = replica.limitAt(offered(), throughput());
-    return switch (cause()) {
-      case ELSEWHERE -> replica;
-      case HIGHER_RATE -> replica.with(limited(replica.limit().and(found)));
-      case LOWER_CAPACITY ->
-          replica.capped(
-              found, Math.min(replica.proven(), safe()), wereFull(), harm.beginEpochSecond());
-    };
-  }
 
-  /** The good answers of full replicas prove a part of their rate. */
-  private ProvenRate limited(Limit limit) {
-    double shown =
-        Math.min(
-            limit.rate() / ProvenRate.SAME_RATE,
-            (queued() ? utilization() : Slowness.LIGHT_LOAD) * good());
-    ProvenRate next =
-        replica
-            .provenRate()
-            .with(limit)
-            .proving(conditions.measuresRate() ? shown : 0, replica.seconds(), replica.now());
-    return next.withCapacity(next.rate(replica.seconds()), replica.seconds());
-  }
+
+
 
   /**
    * Takes the baseline from the replicas of a trial. Responses that are as slow with fewer of them
@@ -114,15 +128,14 @@ record RelievedHarm(
                         : tried,
                     harm,
                     relief));
-    ProvenRate proven = next.provenRate();
+    
     boolean holdWorkers = helped && next.seconds() > Limit.SAME_SPEED * replica.seconds();
     double enough =
         helped || !conditions.seesOverload() ? relief.rate() : Math.max(harm.rate(), relief.rate());
-    return next.with(
-        (holdWorkers
-                ? proven.atMost(proven.highest(), proven.highest() * replica.seconds())
-                : proven)
-            .proving(Math.min(before, enough), next.seconds(), next.now()));
+    boolean hidden = holdWorkers && !conditions.measured().wasFullSince(harm.beginEpochSecond());
+    return (holdWorkers ? next.slowerThan(replica.seconds()) : next)
+        .with(hidden ? next.failures().afterSlowResponses() : next.failures())
+        .proving(Math.min(before, enough));
   }
 
   private Knee knee() {
@@ -143,7 +156,7 @@ record RelievedHarm(
   private double offered() {
     return Math.max(
         good(),
-        Math.min(harm.highestRate(), Math.max(firstAnswered, relief.load()) / harm.replicas()));
+        Math.min(harm.highestRate(), Math.max(onset.answered, relief.load()) / harm.replicas()));
   }
 
   /** Replicas that work on requests whose clients have left answer less than they could. */

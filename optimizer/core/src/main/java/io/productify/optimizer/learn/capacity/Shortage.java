@@ -161,6 +161,10 @@ record Shortage(
     return new Shortage(trial, first, harm, relief, relieved, other);
   }
 
+  Shortage raisedTo(int replicas) {
+    return new Shortage(trial.raisedTo(replicas), first, harm, relief, relieved, losses);
+  }
+
   Shortage ended(Trial.Result result, Sample last) {
     return new Shortage(
         trial.ended(result, trial.to(), last.endEpochSecond()),

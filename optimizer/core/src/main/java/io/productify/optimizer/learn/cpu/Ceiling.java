@@ -20,12 +20,11 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
   public static final double LIMIT_SHARE = Resource.HIGHEST_UTILIZATION;
 
   /** The share of the request until a day is known. It is the usual target of an HPA. */
-  public static final double DEFAULT_SHARE = 0.7;
+  public static final double DEFAULT_SHARE = Resource.USUAL_TARGET;
 
   private static final double PERCENTILE = 99;
 
-  /** The next ceiling that the reason names is higher by at least this share of the request. */
-  private static final double STEP = 0.1;
+
 
   /** The source of a ceiling. */
   public enum Basis {
@@ -116,13 +115,5 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
     return 100 * someCores / request;
   }
 
-  /** Returns the next higher ceiling that is worth naming, cores; empty if there is no room. */
-  public OptionalDouble higher() {
-    double share = Math.max(DEFAULT_SHARE, STEP * Math.round(cores / request / STEP + 1));
-    double next =
-        Math.min(share * request, LIMIT_SHARE * (Double.isFinite(limit) ? limit : request));
-    return Math.round(percentOf(next)) > Math.round(percentOf(cores))
-        ? OptionalDouble.of(next)
-        : OptionalDouble.empty();
-  }
+
 }

@@ -224,8 +224,13 @@ public final class CpuWindow {
         : newest(warm);
   }
 
-  /**
-   * Returns the usual cores of a warm replica, with a percentile of its bursts above five minutes.
+  /** Returns the fewest cores that a warm replica has had in the last points; 0 without any. */
+  public double lastingCores() {
+    double lowest = extreme(warm, warm.length - points(LAG_SECONDS), warm.length - 1, Math::min);
+    return lowest > 0 ? lowest : 0;
+  }
+
+  /** Returns the usual cores of a warm replica, with a percentile of its bursts above five minutes.
    */
   double burstingCores(double percentile) {
     int points = points(BURST_SECONDS);

@@ -55,6 +55,11 @@ public record Saturation(ScaleUpTest test, double triedCores, double fullCores) 
           cpu.warmCores().orElse(0));
     }
 
+    /** Returns it with the replicas that have long run, although some of them report nothing. */
+    public Snapshot withAtLeast(int settled) {
+      return new Snapshot(resource, epochSecond, replicas > 0 ? Math.max(replicas, settled) : 0, share, cores);
+    }
+
     /** Returns it as a reading of some work. */
     public Trial.Reading reading(double work) {
       return new Trial.Reading(epochSecond, replicas, work, share);

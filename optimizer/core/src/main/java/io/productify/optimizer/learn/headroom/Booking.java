@@ -9,13 +9,16 @@ import java.util.Optional;
  * @param load its requests per second
  * @param backfill the requests of an earlier span that nobody has booked
  * @param avoidable the lost requests that a margin could have served within the limits
+ * @param afterScaleDownTest the lost requests that one of the optimizer's own scale-down tests has
+ *     caused. They are a part of {@link Requests#lost}
  */
 public record Booking(
     long epochSecond,
     double load,
     Requests requests,
     Optional<Requests> backfill,
-    double avoidable) {
+    double avoidable,
+    double afterScaleDownTest) {
 
   /**
    * The requests of a span.

@@ -26,6 +26,9 @@ final class ErrorBudget {
   /** The slow requests of each slot, then the lost ones; empty until outcomes are counted. */
   private float[] counted = {};
 
+  /** The lost requests of each slot that followed a scale-down test; empty until there are any. */
+  private float[] afterTests = {};
+
   private long newest = Long.MIN_VALUE;
   private long newPeakSlot = Long.MIN_VALUE;
 
@@ -37,6 +40,7 @@ final class ErrorBudget {
   private long lastEpochSecond = Long.MIN_VALUE;
   private double allRequests;
   private double allMissed;
+  private double allAfterTests;
 
   ErrorBudget copy() {
     ErrorBudget copy = new ErrorBudget();
@@ -49,12 +53,14 @@ final class ErrorBudget {
     System.arraycopy(other.unserved, 0, unserved, 0, load.length);
     System.arraycopy(other.avoidable, 0, avoidable, 0, load.length);
     counted = other.counted.clone();
+    afterTests = other.afterTests.clone();
     newest = other.newest;
     newPeakSlot = other.newPeakSlot;
     firstEpochSecond = other.firstEpochSecond;
     lastEpochSecond = other.lastEpochSecond;
     allRequests = other.allRequests;
     allMissed = other.allMissed;
+    allAfterTests = other.allAfterTests;
   }
 
   /**
@@ -78,6 +84,9 @@ final class ErrorBudget {
       for (int at = index(next); at < counted.length; at += load.length) {
         counted[at] = 0;
       }
+      if (afterTests.length > 0) {
+        afterTests[index(next)] = 0;
+      }
     }
     newest = Math.max(newest, slot);
     allRequests += requests;
@@ -98,7 +107,12 @@ final class ErrorBudget {
     long begin = booking.epochSecond() * speed;
     add(begin, requests.all(), requests.failed(), booking.avoidable());
     addCounted(requests.slow(), requests.lost());
-    if (requests.lost() > 0 && (float) booking.load() >= peak) {
+    // The retries after a failed test look like a new peak.
+    if (booking.afterScaleDownTest() > 0) {
+      afterTests = Arrays.copyOf(afterTests, load.length);
+      afterTests[index(newest)] += (float) booking.afterScaleDownTest();
+      allAfterTests += booking.afterScaleDownTest();
+    } else if (requests.lost() > 0 && (float) booking.load() >= peak) {
       missedNewPeak();
     }
     booking.backfill().ifPresent(earlier -> backfill(begin - earlier.ageSeconds(), earlier));
@@ -112,8 +126,7 @@ final class ErrorBudget {
   }
 
   /**
-   * Adds requests from before the last counted step. The two counts of this instance leave them
-   * out.
+   * Adds requests from before the last counted step. The counts of this instance leave them out.
    */
   private void backfill(long epochSecond, Booking.Requests requests) {
     long slot = Math.min(newest, Math.floorDiv(epochSecond, SLOT_SECONDS));
@@ -125,16 +138,17 @@ final class ErrorBudget {
   }
 
   /**
-   * Returns a number that changes when the avoidable misses have grown by a tenth: Prometheus
-   * cannot tell them later.
+   * Returns a number that changes when the avoidable misses, or the losses after scale-down tests,
+   * have grown by a tenth: Prometheus cannot tell them later.
    */
   long revision() {
-    return Math.round(10 * Math.log1p(avoidable[index(newest)]));
+    return Math.round(10 * Math.log1p(avoidable[index(newest)]))
+        + Math.round(10 * Math.log1p(afterTests.length == 0 ? 0 : afterTests[index(newest)]));
   }
 
   /**
-   * Saves the slots, or takes over the saved ones. The two counts of all requests stay, because
-   * they belong to this instance.
+   * Saves the slots, or takes over the saved ones. The counts of all requests stay, because they
+   * belong to this instance.
    */
   void exchange(Checkpoint state) {
     newest = state.whole("newest", newest);
@@ -147,6 +161,10 @@ final class ErrorBudget {
     if (counted.length > 0 || state.has("slow_and_lost")) {
       counted = Arrays.copyOf(counted, COUNTED_NUMBERS);
       state.all("slow_and_lost", counted);
+    }
+    if (afterTests.length > 0 || state.has("lost_after_scale_down_tests")) {
+      afterTests = Arrays.copyOf(afterTests, load.length);
+      state.all("lost_after_scale_down_tests", afterTests);
     }
   }
 
@@ -190,7 +208,9 @@ final class ErrorBudget {
     double requests = Math.max(Double.MIN_NORMAL, slo.windowRequests());
     double slow = sum(counted, 0, slo.windowDays()) / requests;
     double lost = Math.min(1, sum(counted, load.length, slo.windowDays()) / requests);
-    return slo.measuredAs(new SloStatus.Counted(100 * lost, latency, 100 * (1 - slow)))
+    double tested = Math.min(lost, sum(afterTests, 0, slo.windowDays()) / requests);
+    return slo.measuredAs(
+            new SloStatus.Counted(100 * lost, 100 * tested, latency, 100 * (1 - slow)))
         .withBudgetAtMost(
             latency.map(objective -> 1 - slow / (1 - objective.percent() / 100)).orElse(1.0));
   }
@@ -200,9 +220,14 @@ final class ErrorBudget {
     newPeakSlot = newest;
   }
 
-  /** Tells whether a load above all earlier ones was missed in the last days. */
+  /**
+   * Tells whether a load above all earlier ones was missed in the last days. It is not blamed if
+   * scale-down tests have caused half of their losses or more.
+   */
   boolean hasMissedNewPeak(int windowDays) {
-    return newPeakSlot + (long) windowDays * SLOTS_PER_DAY > newest;
+    double tested = sum(afterTests, 0, windowDays);
+    return newPeakSlot + (long) windowDays * SLOTS_PER_DAY > newest
+        && (tested == 0 || 2 * tested < sum(counted, load.length, windowDays));
   }
 
   private int index(long slot) {
@@ -246,6 +271,7 @@ final class ErrorBudget {
         learning,
         allRequests,
         allMissed,
+        allAfterTests,
         requests,
         coveredSeconds(windowDays),
         Optional.empty());

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param learning whether less than two days of load are known, so that the headroom is a guess
  * @param loadRequests requests that came since this instance started; never falls
  * @param unservedRequests those of them that were not served; never falls
+ * @param requestsLostAfterTests those of them that were lost after a scale-down test; never falls
  * @param windowRequests requests of the days over which the share is measured
  * @param coveredSeconds the part of these days that the share is known for; {@code NaN} in the
  *     decision log
@@ -29,6 +30,7 @@ public record SloStatus(
     boolean learning,
     double loadRequests,
     double unservedRequests,
+    double requestsLostAfterTests,
     double windowRequests,
     double coveredSeconds,
     Optional<Counted> measured) {
@@ -37,6 +39,8 @@ public record SloStatus(
    * The figures that only counted requests give.
    *
    * @param lost share of the requests that were bad for lack of replicas, percent
+   * @param lostAfterTests share of the requests that were lost after a scale-down test, percent. It
+   *     is a part of {@code lost}, and {@code NaN} in the decision log
    * @param latency the second objective
    * @param withinLatency share of the requests that were not slower than it, percent
    * @param inside whether they are counted inside the replicas, where no waiting request shows
@@ -44,13 +48,18 @@ public record SloStatus(
    */
   public record Counted(
       double lost,
+      double lostAfterTests,
       Optional<LatencyObjective> latency,
       double withinLatency,
       boolean inside,
       boolean looksFull) {
     /** Creates the figures of a source that sees an overload. */
-    public Counted(double lost, Optional<LatencyObjective> latency, double withinLatency) {
-      this(lost, latency, withinLatency, false, false);
+    public Counted(
+        double lost,
+        double lostAfterTests,
+        Optional<LatencyObjective> latency,
+        double withinLatency) {
+      this(lost, lostAfterTests, latency, withinLatency, false, false);
     }
   }
 
@@ -63,6 +72,7 @@ public record SloStatus(
         served,
         budgetLeft,
         learning,
+        0,
         0,
         0,
         0,
@@ -80,6 +90,7 @@ public record SloStatus(
         learning,
         loadRequests,
         unservedRequests,
+        requestsLostAfterTests,
         windowRequests,
         coveredSeconds,
         measured);
@@ -112,9 +123,13 @@ public record SloStatus(
         learning,
         loadRequests,
         unservedRequests,
+        requestsLostAfterTests,
         windowRequests,
         coveredSeconds,
-        measured.map(own -> new Counted(own.lost, own.latency, own.withinLatency, true, full)));
+        measured.map(
+            own ->
+                new Counted(
+                    own.lost, own.lostAfterTests, own.latency, own.withinLatency, true, full)));
   }
 
   public boolean isCountedInside() {
@@ -135,6 +150,7 @@ public record SloStatus(
         learning,
         loadRequests,
         unservedRequests,
+        requestsLostAfterTests,
         windowRequests,
         coveredSeconds,
         Optional.of(figures));

@@ -38,6 +38,12 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
 
   private static final double BELOW_LIMIT = 0.9;
 
+  /** The share of a peak that replicas are known to serve well. */
+  private static final double BELOW_PEAK = 0.8;
+
+  /** The share of the points that are peaks: half an hour a day. */
+  private static final double PEAK_POINTS = 0.02;
+
   /** Largest change from one estimate to the next, as a factor. */
   private static final double PACE = 1.1;
 
@@ -82,13 +88,12 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
     return of(history, new PastAnswers(history, serviceLevel, latency, Slowness.FACTOR));
   }
 
-  /**
-   * Estimates the rate at which the learning of a capacity would stop: answers are slow from the
-   * knee on.
-   */
+  /** Returns the rate that a history shows as served well: answers are slow from the knee on. */
   public static Optional<LatencyCapacity> belowKnee(UsageHistory history, double serviceLevel) {
-    return of(history, new PastAnswers(history, serviceLevel, Optional.empty(), Slowness.KNEE))
-        .capacity();
+    PastAnswers answers = new PastAnswers(history, serviceLevel, Optional.empty(), Slowness.KNEE);
+    double[] rates = history.column(Usage.REPLICA_RATE).orElse(new double[0]);
+    return Separation.of(rates, point -> answers.at(point) != Verdict.UNKNOWN, point -> answers.at(point) == Verdict.BAD)
+        .map(Separation::withRoom);
   }
 
   private static Estimate of(UsageHistory history, PastAnswers answers) {
@@ -124,8 +129,29 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
         : this;
   }
 
-  private static Optional<LatencyCapacity> separating(
-      double[] rates, IntPredicate counts, IntPredicate isBad) {
+  private static Optional<LatencyCapacity> separating(double[] rates, IntPredicate counts, IntPredicate isBad) {
+    return Separation.of(rates, counts, isBad).map(found -> new LatencyCapacity(found.fast[MIN_FAST - 1], Double.isFinite(found.slow)));
+  }
+
+  /**
+   * The rates of a history on both sides of its limit.
+   *
+   * @param fast those of the fast points below it, the highest first
+   * @param slow the lowest one above it; infinite without a limit
+   */
+  private record Separation(double[] fast, double slow) {
+
+    /**
+     * Returns the rate of the busiest hours, or a share of the peak if that is more. A peak, as on a
+     * morning or in a deploy, may have been all that the replicas could serve. The single highest
+     * point may be a false sample.
+     */
+    LatencyCapacity withRoom() {
+      double usual = fast[Math.max(MIN_FAST, (int) (PEAK_POINTS * fast.length)) - 1];
+      return new LatencyCapacity(Math.max(usual, BELOW_PEAK * fast[1]), usual > BELOW_PEAK * slow);
+    }
+
+  static Optional<Separation> of(double[] rates, IntPredicate counts, IntPredicate isBad) {
     List<Integer> descending =
         IntStream.range(0, rates.length)
             .filter(point -> rates[point] > 0 && counts.test(point))
@@ -144,11 +170,10 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
         aboveLimit = i + 1;
       }
     }
-    List<Integer> fast =
-        descending.stream().skip(aboveLimit).filter(point -> !isBad.test(point)).toList();
-    return fast.size() < MIN_FAST
-        ? Optional.empty()
-        : Optional.of(new LatencyCapacity(rates[fast.get(MIN_FAST - 1)], aboveLimit > 0));
+    double[] fast = descending.stream().skip(aboveLimit).filter(point -> !isBad.test(point)).mapToDouble(point -> rates[point]).toArray();
+    double slow = aboveLimit > 0 ? rates[descending.get(aboveLimit - 1)] : Double.POSITIVE_INFINITY;
+    return Optional.of(new Separation(fast, slow)).filter(any -> fast.length >= MIN_FAST);
+    }
   }
 
   /**

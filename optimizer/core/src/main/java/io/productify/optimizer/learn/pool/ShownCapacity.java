@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.pool;
 
+import java.util.function.UnaryOperator;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.TimeGrid;
@@ -240,6 +241,13 @@ public record ShownCapacity(
     return new ShownCapacity(cut.peaks, cut.usual, seconds, true, slowEpochSecond);
   }
 
+  /** Lowers all that was shown, so that the rate to plan is at most some. */
+  public ShownCapacity atMost(double rate) {
+    double share = Math.min(1, rate / rate(seconds, 1));
+    UnaryOperator<Served> lower = work -> new Served(share * work.rate(), share * work.workers());
+    return new ShownCapacity(peaks.stream().map(lower).toList(), lower.apply(usual), seconds, true, slowEpochSecond);
+  }
+
   /** Leaves room below the highest peak, because that may have hidden requests. */
   public ShownCapacity withRoom() {
     return withUsual(new Served(usual.rate(), Math.min(usual.workers(), MEAN_SHARE * workers())));
@@ -280,7 +288,8 @@ public record ShownCapacity(
     double share = Math.min(shareOf(workers()), BUSIEST_SHARE / imbalance);
     return Math.max(
         Math.max(share * peakRate(atSeconds), usual.rateAt(atSeconds)),
-        Slowness.MIN_IN_PROGRESS / atSeconds);
+        // A single worker that is half busy cannot have been full.
+Math.min(MEAN_SHARE * peakRate(atSeconds), Slowness.MIN_IN_PROGRESS / atSeconds));
   }
 
   /** Returns that rate for evenly loaded replicas; empty if nothing is shown. */

@@ -48,7 +48,10 @@ public record DemandEstimate(
   /** A fall beyond this factor is no noise, and is followed at once. */
   private static final double MOST_HELD = 1.25;
 
-  private static final double MOST_FIXED = 0.9;
+  /** Demands within this factor are the same. */
+private static final double SAME_DEMAND = 1.1;
+
+private static final double MOST_FIXED = 0.9;
 
   static DemandEstimate unknown(int key) {
     return new DemandEstimate(key, Usage.NONE, Usage.NONE, FixedUse.NONE, 0, 0, 0, false);
@@ -114,9 +117,15 @@ public record DemandEstimate(
         .filter(any -> held > 0);
   }
 
-  /** Returns the demand of the last minutes, as a multiple of that of the last day. */
+  /** Returns the demand of the last minutes, as a multiple of that of the last day; 1 unless it is clearly more. */
   public double rise() {
-    return held > 0 ? measured() / usualPerRequest() : 1;
+    double rise = held > 0 ? measured() / usualPerRequest() : 1;
+    return rise > SAME_DEMAND ? rise : 1;
+  }
+
+  /** Returns the demand of a request without its noise; 0 until it is measured well enough. */
+  public double steadyPerRequest() {
+    return usual.requests() >= TELLING_REQUESTS && 5 * usual.seconds() >= RECENT_SECONDS ? rise() * usualPerRequest() : 0;
   }
 
   private double measured() {

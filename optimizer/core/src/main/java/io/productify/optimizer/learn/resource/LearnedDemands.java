@@ -46,15 +46,9 @@ public record LearnedDemands(List<DemandEstimate> all, Batching batching) {
         batching);
   }
 
-  /** Tells whether a resource that was measured is missing now, or has lately been full since. */
+  /** Tells whether a resource that was measured is missing now. */
   public boolean areInDoubt(long epochSecond) {
-    return all.stream()
-        .filter(each -> each.demand().isPresent())
-        .anyMatch(
-            each ->
-                each.seenEpochSecond() != epochSecond
-                    || (each.outdated()
-                        && Math.abs(epochSecond - each.fullEpochSecond()) < MISSING_SECONDS));
+    return all.stream().anyMatch(each -> each.demand().isPresent() && each.seenEpochSecond() != epochSecond);
   }
 
   /** Tells whether a resource was full so lately that the count may still be a doubled one. */

@@ -12,11 +12,14 @@ import java.util.function.ToDoubleFunction;
  * @param load that of all replicas now
  * @param earlierTarget CPU at the target of the autoscaler that ran before, which is known to work
  * @param fullEpochSecond when a resource was last full; 0 if none has been
+ * @param work that of a request by the resources, also by those without a limit
+ * @param openSeconds the mean time for which a request stays open, with streams; 0 where an overload
+ *     would not show in it
  */
 public record MeasuredCapacity(
-    List<Resource> resources, double load, Optional<Resource> earlierTarget, long fullEpochSecond) {
+    List<Resource> resources, double load, Optional<Resource> earlierTarget, long fullEpochSecond, Work work, double openSeconds) {
   public static final MeasuredCapacity NONE =
-      new MeasuredCapacity(List.of(), 0, Optional.empty(), 0);
+      new MeasuredCapacity(List.of(), 0, Optional.empty(), 0, Work.UNKNOWN, 0);
 
   /** Returns the resource that reaches its ceiling first. */
   public Optional<Resource> limiting() {
@@ -50,18 +53,42 @@ public record MeasuredCapacity(
     return lowest(each -> each.rateAt(each.ceiling()));
   }
 
-  /** Returns the capacity at which one is at its target; 0 if nothing is measured. */
-  public double targetCapacity() {
-    return resources.isEmpty() ? 0 : lowest(each -> each.rateAt(each.target()));
+  /** Returns the work of a request, without the resources that have room for more than a rate. */
+  public Work workBelow(double rate) {
+    return new Work(
+        0,
+        hasRoomFor(rate, true) ? 0 : work.cpuSeconds(),
+        hasRoomFor(rate, false) ? 0 : work.workerSeconds(),
+        work.perCore());
   }
 
-  /** Returns the capacity that the user's settings vouch for; 0 without such a setting. */
+  private boolean hasRoomFor(double rate, boolean cpu) {
+    return resources.stream()
+            .filter(each -> each.name().equals(Resource.CPU) == cpu)
+            .mapToDouble(each -> each.rateAt(each.target()))
+            .min()
+            .orElse(0)
+        > rate;
+  }
+
+  /**
+   * Returns the rate at which a replica has some requests open, and uses at most the usual target of
+   * its CPU request, since work may go on after a response. It is 0 unless both are measured.
+   */
+  public double idleRate(double inProgress) {
+    double share = work.cpuSeconds() * work.perCore();
+    return share > 0 && openSeconds > 0 ? Math.min(inProgress / openSeconds, Resource.USUAL_TARGET / share) : 0;
+  }
+
+  /** Returns the capacity that the user's limits on resources give; infinite without any. */
   public double statedCapacity() {
-    double stated = resources.stream().anyMatch(Resource::stated) ? targetCapacity() : 0;
-    return Math.max(stated, Math.min(highestCapacity(), earlierCapacity()));
+    return resources.stream().anyMatch(Resource::stated)
+        ? lowest(each -> each.rateAt(each.target()))
+        : Double.POSITIVE_INFINITY;
   }
 
-  private double earlierCapacity() {
+  /** Returns the capacity at the target of the earlier autoscaler; 0 without one. */
+public double earlierCapacity() {
     return earlierTarget.map(cpu -> cpu.rateAt(cpu.target())).orElse(0.0);
   }
 

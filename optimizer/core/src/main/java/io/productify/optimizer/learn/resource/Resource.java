@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param name for people, such as {@code CPU} or {@code threads}
  * @param limit the cores or slots of one replica
  * @param used those that are busy now
- * @param target the utilization to which a known limit is approached in large steps
- * @param ceiling the utilization that no plan exceeds. Between the two, measured waiting decides
+ * @param target the utilization up to which requests hardly wait, or the one that the user has stated
+ * @param ceiling the utilization that no plan exceeds
  * @param stated whether the user has stated the limit. An exported one is only an upper bound,
  *     because something else may fill first
  */
@@ -33,7 +33,10 @@ public record Resource(
   /** No plan takes a resource beyond this utilization, however little its requests wait. */
   public static final double HIGHEST_UTILIZATION = 0.9;
 
-  /** From this utilization on a resource is full, and may hide a part of the load. */
+  /** The usual target of an HPA, as a share of the CPU request. */
+public static final double USUAL_TARGET = 0.7;
+
+/** From this utilization on a resource is full, and may hide a part of the load. */
   public static final double FULL = 0.95;
 
   /**

@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.outcomes.Connections;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.learn.objectives.PastCapacity;
@@ -28,6 +29,11 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
 
   /** A histogram that has been missing for this time is a mistake in the policy. */
   private static final int UNTIMED_SECONDS = 900;
+
+  @Override
+  public MetricsReading withLoad(MetricsReading reading) {
+    return Connections.withoutClosingBursts(reading);
+  }
 
   @Override
   public boolean findsCapacity() {
@@ -76,7 +82,7 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
             order
                 .map(open -> (int) Math.min(LONGEST_ORDER_SECONDS, now - open.epochSecond()))
                 .orElse(0),
-            learned.capacity().trialReplicas(0) == 0
+            !learned.capacity().isTrying()
                 ? 0
                 : (int) Math.max(1, Math.min(RELEASE_SECONDS, now - known.firstEpochSecond())),
             known.backfill(asked.time())));

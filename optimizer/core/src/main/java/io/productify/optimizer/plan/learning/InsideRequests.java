@@ -15,9 +15,14 @@ import java.util.concurrent.CompletionStage;
 /**
  * Requests that are counted inside the replicas. An overload shows there only in the busy count of
  * a pool whose size is known, and they are then learned from as a proxy's are. Otherwise {@link
- * PoolLearning} runs no probe, and uses nothing that probes have learned.
+ * PoolLearning} runs no probe, and keeps room below what was served.
  */
 record InsideRequests(CountedRequests counted) implements LoadKind {
+  @Override
+  public MetricsReading withLoad(MetricsReading reading) {
+    return counted.withLoad(reading);
+  }
+
   @Override
   public boolean findsCapacity() {
     return counted.findsCapacity();

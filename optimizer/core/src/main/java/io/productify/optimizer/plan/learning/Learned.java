@@ -59,7 +59,7 @@ public record Learned(
   /** A document without this line has version 1. */
   private static final String VERSION = "replica.version";
 
-  private static final int CURRENT_VERSION = 2;
+  private static final int CURRENT_VERSION = 3;
 
   /** The history is asked for a capacity until the application is so old. */
   private static final int RECALL_SECONDS = 900;
@@ -253,7 +253,9 @@ public record Learned(
     CapacityLearner stored = new CapacityLearner();
     stored.exchange(document.part("replica"));
     if (!document.has(VERSION)) {
-      stored.migrate(document);
+      stored.migrate(document); }
+    if (document.whole(VERSION, 1) < CURRENT_VERSION) {
+      stored.leaveRoom(document.part("replica"));
     }
     return new Learned(
         intervals.load(document),
@@ -270,7 +272,7 @@ public record Learned(
             safety.deaths().exchange(document.part("safety.deaths")),
             safety.memory(),
             Contention.NONE.exchange(document.part("safety.contention")),
-            safety.established()),
+            safety.utilization(), safety.established()),
         slowResponses,
         NONE.cpu.exchange(document.part("cpu")),
         NONE.pool.exchange(document.part("pool")),

@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.headroom.Booking;
@@ -91,8 +92,10 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
                   new Read(context, fleet, window, NewestInterval.of(context, learned, source)),
                   load,
                   reading.blindSpots());
-          return lesson.withFloorsOfTheLoad(
-              context, fleet.withAtLeastOne(), lesson.need().work(load), Double.POSITIVE_INFINITY);
+          MeasuredLoad tokens = lesson.need().work(load);
+          return new ScaleUps(context, fleet, learned.safety())
+              .checked(lesson, UtilizationGuard.Reading.of(tokens.latest(), lesson.need().perReplica().orElseThrow()))
+              .withFloorsOfTheLoad(context, fleet.withAtLeastOne(), tokens, Double.POSITIVE_INFINITY);
         });
   }
 
@@ -215,6 +218,7 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
         need.tokens().latest(),
         new Booking.Requests(0, seen.all, Math.min(seen.all, seen.late + seen.failed), 0, lost),
         Optional.empty(),
-        read.fleet.running() >= read.fleet.limits().ceiling() ? 0 : lost);
+        read.fleet.running() >= read.fleet.limits().ceiling() ? 0 : lost,
+        0);
   }
 }

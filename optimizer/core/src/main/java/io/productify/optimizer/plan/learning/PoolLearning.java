@@ -153,7 +153,7 @@ final class PoolLearning {
             .with(survival);
     Trial own = next.full().test().trial();
     return scaleUps.addedTo(
-        lesson,
+        scaleUps.checked(lesson, resources.reading(window.load(60), each, next.full().test().isOpen())),
         resources.worseOr(own),
         look.reading(),
         look.sign().hidesRequests() && Trial.mostFail(look.badShare()));
@@ -238,7 +238,8 @@ final class PoolLearning {
 
   /** Returns the capacity that the user vouches for, until replicas were full below it; else 0. */
   private double stated(LearnedPool pool) {
-    return pool.shown().bounded() ? 0 : measured.statedCapacity();
+    double stated = Double.isFinite(measured.statedCapacity()) ? measured.statedCapacity() : Math.min(measured.highestCapacity(), measured.earlierCapacity());
+    return pool.shown().bounded() ? 0 : stated;
   }
 
   private FullPool.Snapshot look(LearnedPool pool) {
@@ -277,6 +278,8 @@ final class PoolLearning {
         Math.max(
             stated(pool),
             withTyped(pool.shown()).rate(seconds, PoolWindow.imbalance(read.reading.window())));
+    // A single worker that is half busy needs no room below a typed capacity.
+    double typed = Double.isFinite(objective.ceiling()) ? Slowness.MIN_IN_PROGRESS / seconds : 0;
     // The assumed response time may spare replicas, and never removes one.
     double guessed =
         pool.shown().isTimed()
@@ -291,7 +294,7 @@ final class PoolLearning {
     return Math.min(
         Math.min(
             Math.min(objective.ceiling(), measured.highestCapacity()),
-            Math.max(shown, Math.max(keeping, guessed))),
+            Math.max(Math.max(shown, typed), Math.max(keeping, guessed))),
         Math.min(pool.cap().lifted(end), survival.deaths().cap().at(end)));
   }
 
@@ -368,7 +371,7 @@ final class PoolLearning {
     BadRequests bad = pool.bad();
     boolean helped = known.full().test().replicas() > 0 && pool.full().test().trial().hasHelped();
     Causes causes =
-        undecided ? Causes.NONE : new Causes(0, bad.refused(), helped ? bad.lost() : 0, 0, false);
+        undecided ? Causes.NONE : new Causes(0, bad.refused(), helped ? bad.lost() : 0, 0, 0, false);
     Optional<Interval> judged =
         newest
             .requests()

@@ -55,7 +55,7 @@ record PoolNeed(
     boolean open = capacity.filter(known -> known.basis() == Capacity.Basis.MEASURED).isEmpty();
     return RequestReason.of(plan, capacity)
         + (open
-            ? "; this counter cannot show waiting requests, so there are no scale-down tests: concurrency_per_replica or the load of a proxy would save more, or sees_overload = true if the server takes every request at once"
+            ? "; this counter cannot show waiting requests, so there are no scale-down tests"
             : "");
   }
 }

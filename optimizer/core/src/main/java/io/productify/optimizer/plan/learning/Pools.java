@@ -45,17 +45,13 @@ record Pools(
   }
 
   /**
-   * Returns the pool that a request holds from its beginning to its end. Where the replicas count
-   * their own requests, Little's law gives its use more exactly than a sampled gauge does.
+   * Returns the pool that a request holds from its beginning to its end. A gauge of its busy workers
+ * comes before the response times, since a response may wait without a worker.
    */
   Optional<ResourceUse> workers() {
     Optional<ResourceUse> own =
-        load.level(Series.POOL_SIZE)
-            .flatMap(size -> byResponseTimes("threads", size))
-            .filter(Pools::fits)
-            .or(
-                () ->
-                    exported.stream().filter(each -> each.holdsRequests() && fits(each)).findAny());
+        exported.stream().filter(each -> each.holdsRequests() && fits(each)).findAny()
+            .or(() -> load.level(Series.POOL_SIZE).flatMap(size -> byResponseTimes("threads", size)).filter(Pools::fits));
     if (stated.isEmpty()) {
       return own;
     }

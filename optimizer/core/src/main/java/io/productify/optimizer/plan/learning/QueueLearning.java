@@ -315,7 +315,8 @@ final class QueueLearning {
         arrivals.latest(),
         due,
         Optional.empty(),
-        atMax ? 0 : due.lost());
+        atMax ? 0 : due.lost(),
+        0);
   }
 
   private Optional<String> doubt() {

@@ -1,5 +1,9 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.outcomes.WindowMeans;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.learn.resource.Work;
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.learn.capacity.Conditions;
 import io.productify.optimizer.learn.capacity.Trial;
@@ -43,8 +47,7 @@ final class ReplicaResources {
   /** For this time new replicas may be slow by themselves, and more of them would be too. */
   private static final int COLD_SECONDS = 180;
 
-  /** Demands within this factor are the same. */
-  private static final double SAME_DEMAND = 1.1;
+
 
   /** A request for a plan, with the history of its load. */
   record Asked(PlanningContext context, Fleet fleet, ForecastTask.Past past) {}
@@ -149,7 +152,7 @@ final class ReplicaResources {
    * A proxy sees the queue of a full pool, so only that of the replicas' own counter is watched.
    */
   private Saturation.Snapshot fullest() {
-    Saturation.Snapshot ofCpu = Saturation.Snapshot.of(cpu);
+    Saturation.Snapshot ofCpu = scaleUps.use(cpu);
     return pooled.stream()
         .filter(any -> !requests.seesWaiting)
         .map(
@@ -256,7 +259,46 @@ final class ReplicaResources {
             .toList(),
         times().requestsPerSecond(),
         limits.earlierTarget(),
-        demands.fullEpochSecond());
+        demands.fullEpochSecond(),
+        new Work(0, demands.of(CPU).steadyPerRequest(), demands.of(Pools.WORKERS).steadyPerRequest(), request() > 0 ? 1 / request() : 0),
+        requests.seesWaiting ? openSeconds() : 0);
+  }
+
+  /** A stream adds its whole life to the response time when it closes, which only a long mean shows. */
+  private double openSeconds() {
+    return new WindowMeans(requests.window).of(Series.RESPONSE_TIME, Integer.MAX_VALUE);
+  }
+
+  /**
+   * Returns the measurements for the {@link UtilizationGuard}.
+   *
+   * @param allowedRate the requests per second that a replica may be given
+   * @param trying whether another scale-up test is open
+   */
+  UtilizationGuard.Reading reading(double load, double allowedRate, boolean trying) {
+    double limit = saturation.limit(cpu);
+    double ceiling = limits().ofCpu().map(each -> each.ceiling() * each.limit()).orElse(cpu.highestShare() * limit);
+    Stream<UtilizationGuard.Use> ofCpu =
+        cpu.warmCores().stream()
+            .mapToObj(cores -> new UtilizationGuard.Use(CPU, cores, cpu.lastingCores(), useAt(allowedRate, CPU), ceiling, limit));
+    Stream<UtilizationGuard.Use> ofPools =
+        pooled.stream()
+            .map(pool -> new UtilizationGuard.Use(
+                pool.name(),
+                used(pool),
+                lasting(pool) * pool.limit(),
+                useAt(allowedRate, Pools.keyOf(pool)),
+                Resource.HIGHEST_UTILIZATION * pool.limit(),
+                pool.limit()));
+    return new UtilizationGuard.Reading(
+        load, allowedRate, Stream.concat(ofCpu, ofPools).toList(), scaleUps.tests(saturation, trying, requests.unrelieved));
+  }
+
+  /** Returns the use of a resource by one replica at a rate; infinite until its demand is known. */
+  private double useAt(double rate, String resource) {
+    return demands.of(resource).demand()
+        .map(demand -> rate * demand.perRequest() + demand.fixed() / Math.max(1, asked.fleet.running()))
+        .orElse(Double.POSITIVE_INFINITY);
   }
 
   private double request() {
@@ -265,19 +307,10 @@ final class ReplicaResources {
 
   /** Returns the CPU of a request, as a multiple of the usual one; 1 unless it is clearly more. */
   double cpuFactor() {
-    double rise = demands.of(CPU).rise();
-    return rise > SAME_DEMAND ? rise : 1;
+    return demands.of(CPU).rise();
   }
 
-  /**
-   * Returns the rate that takes as much CPU as another usually does; infinite unless requests take
-   * more, and no limit tells whether there is room for that.
-   */
-  double rateLike(double usualRate) {
-    return cpuFactor() > 1 && limits().ofCpu().isEmpty()
-        ? usualRate / cpuFactor()
-        : Double.POSITIVE_INFINITY;
-  }
+
 
   /**
    * Returns the replicas for expensive requests that are due; else 0.
@@ -334,7 +367,7 @@ final class ReplicaResources {
     return learned.with(new LearnedCpu(0, 0, 0, saturation)).with(demands);
   }
 
-  /** Tells whether a resource has been full since it was measured, or its series are missing. */
+  /** Tells whether the series of a resource are missing. */
   boolean areInDoubt() {
     return demands.areInDoubt(end);
   }

@@ -1,5 +1,9 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.learn.headroom.Margin;
+import io.productify.optimizer.learn.capacity.AllowedLoad;
+import java.util.Objects;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.Causes;
@@ -192,7 +196,7 @@ final class RequestLearning {
     SlowResponses.Finding slow = slowResponses();
     int probe = probe(load, Math.max(knownGood, survival.deaths().floor(load, end)));
     int tried =
-        learner.trialReplicas(parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0);
+        learner.trialReplicas(parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0, conditions);
     Lesson lesson =
         new Lesson(
                 resources.addedTo(
@@ -213,10 +217,8 @@ final class RequestLearning {
                     parameters,
                     capacity,
                     probe,
-                    means.peak(),
-                    learner.keepsMargin(),
-                    Math.min(
-                        learner.provenLoad(running), running * conditions.measured().ceilingRate()),
+                    means.peak(), means.of(Series.REQUEST_RATE, Probe.PAUSE_SECONDS), learner.keepsMargin(), learner.isLoadInflated() && learner.wasScaleUpIneffective(conditions.objective(), end),
+                    
                     context.horizon().answerSteps()
                         + context.orderSteps()
                         + 1
@@ -271,8 +273,9 @@ final class RequestLearning {
                         .or(() -> slow.incident(read.times))
                         .or(resources::incident)))
             .with(survival);
+    double allowed = learner.allowed(conditions).filter(any -> parameters.learnsCapacity()).map(AllowedLoad::rate).orElse(read.times.capacity());
     return scaleUps.addedTo(
-        lesson,
+        scaleUps.checked(lesson, resources.reading(learner.withoutInflation(means.newestLoad()), allowed, tried > 0)),
         resources.worseOr(parameters.learnsCapacity() ? learner.concluded() : slow.trial()),
         newest.requests().map(Interval::reading).orElse(Trial.Reading.NONE),
         learner.hasCollapsed());
@@ -280,12 +283,12 @@ final class RequestLearning {
 
   private double usedShare(Optional<Capacity> capacity) {
     return capacity
-        .map(known -> Math.min(learner.usedShare(known.requestsPerSecond()), known.usedShare()))
+        .map(known -> Math.min(learner.usedShare(known.requestsPerSecond(), conditions), known.usedShare()))
         .orElse(1.0);
   }
 
   private Causes learn() {
-    learner.advanceTo(end, conditions);
+    learner.advanceTo(end, statedLimits(), conditions);
     Optional<Sample> sample =
         newest
             .requests()
@@ -295,7 +298,7 @@ final class RequestLearning {
         .requests()
         .filter(any -> sample.isPresent())
         .ifPresent(
-            each -> learner.begin(each.load() / Math.max(running, each.fewest()), conditions, end));
+            each -> learner.begin(recently(each.load()) / Math.max(running, each.fewest()), conditions, end));
     if (newest.requests().isPresent() && sample.isEmpty()) {
       learner.observeNoRequest();
     }
@@ -324,6 +327,20 @@ final class RequestLearning {
     return causes;
   }
 
+  private int statedLimits() {
+    return Objects.hash(
+        (float) parameters.capacityPerReplica(1).orElse(0),
+        parameters.concurrencyPerReplica(),
+        parameters.maxCpuShare(),
+        parameters.targetCpuShare());
+  }
+
+  /** Returns a load with the noise of the last minutes, which the same replicas will have served. */
+  private double recently(double load) {
+    return Math.min(
+        Math.max(load, means.peak()) + Probe.chance(load) / 2, (1 + Margin.LEAST_WHILE_LEARNING) * load);
+  }
+
   private Turnover turnover(int seconds, int fewest) {
     ServingReplicas serving = newest.intervals().serving();
     // A count is seen at the end of a long step, and has served none of its requests if it rose.
@@ -338,12 +355,8 @@ final class RequestLearning {
   /** Until a sample has begun the learner, each plan makes its own guess. */
   private Optional<Capacity> capacity(double load) {
     CapacityLearner begun = learner.copy();
-    begun.begin(
-        load / Math.max(1, running - parameters.spareReplicas().within(running)), conditions, end);
-    double most =
-        Math.min(
-            resources.rateLike(begun.usualRate(conditions.objective())),
-            survival.deaths().cap().at(end));
+    begun.begin( recently(load) / Math.max(1, running - parameters.spareReplicas().within(running)), conditions, end);
+    double most = survival.deaths().cap().at(end);
     return begun.capacity(conditions, most, end).filter(any -> parameters.learnsCapacity());
   }
 
@@ -360,8 +373,8 @@ final class RequestLearning {
   }
 
   /**
-   * No probe goes below the running replicas while their number or their load is in doubt, or if
-   * nobody would follow it.
+   * No probe goes below the running replicas while their number or their load is in doubt, if
+   * nobody would follow it, or if it could not be undone.
    */
   private int probe(double load, int knownGood) {
     if (!parameters.learnsCapacity()) {
@@ -372,7 +385,9 @@ final class RequestLearning {
         fleet.pending() == 0
             && !reported.orderRefused()
             && !reported.observed()
-            && !reported.rollingOut()
+            && !newest.intervals().serving().wereRolledOut(end, Probe.PAUSE_SECONDS)
+            && !parameters.pause().stopsScaleUps(context.now())
+            && parameters.typedRamp().maxUp() > 0
             && read.window.quality().isComplete()
             && read.outcomes.isPresent()
             && !resources.areInDoubt();
@@ -387,10 +402,7 @@ final class RequestLearning {
                 running,
                 lowest,
                 parameters.spareReplicas().within(running),
-                load,
-                means.newestLoad(),
-                means.peak(),
-                running > context.standing(fleet)),
+                means.earlier(Probe.PAUSE_SECONDS), load, means.newestLoad(), means.peak()),
             conditions);
     return steady ? replicas : 0;
   }
@@ -419,7 +431,7 @@ final class RequestLearning {
                             : read.times.seconds()
                                 / (learner.hasRoom() ? Slowness.FACTOR : resources.cpuFactor()),
                         each.most() > 0
-                                && learner.trialReplicas(0) == 0
+                                && !learner.isTrying()
                                 && !learner.isLoadInflated()
                             ? newest
                                 .intervals()

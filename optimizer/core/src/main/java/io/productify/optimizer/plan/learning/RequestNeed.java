@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.Probe;
@@ -17,9 +18,11 @@ import java.util.Optional;
  * @param capacity empty if it is not learned, or not yet
  * @param probe the count that a probe wants; 0 without one
  * @param peak the highest load of two minutes in the last half hour
+ * @param mean the load of the last ten minutes
  * @param keepsMargin whether the knee is known, so that no probe may take the margin of lost
  *     requests
- * @param provenLoad that for which a probe has shown the running replicas to be enough; else 0
+ 
+ * @param unrelieved whether many requests fail, and more replicas did not help
  * @param probeSteps the steps until the replicas of the next plan would serve, and a minute more
  * @param looksFull whether replicas that count their own requests do; empty behind a proxy
  */
@@ -27,10 +30,7 @@ public record RequestNeed(
     PlanningParameters parameters,
     Optional<Capacity> capacity,
     int probe,
-    double peak,
-    boolean keepsMargin,
-    double provenLoad,
-    int probeSteps,
+    double peak, double mean, boolean keepsMargin, boolean unrelieved, int probeSteps,
     Optional<Boolean> looksFull)
     implements Need {
 
@@ -41,7 +41,7 @@ public record RequestNeed(
   private static final double USUAL_HEADROOM = 1.25;
 
   static RequestNeed unlearned(PlanningParameters parameters) {
-    return new RequestNeed(parameters, Optional.empty(), 0, 0, true, 0, 1, Optional.empty());
+    return new RequestNeed(parameters, Optional.empty(), 0, 0, 0, true, false, 1, Optional.empty());
   }
 
   @Override
@@ -60,7 +60,10 @@ public record RequestNeed(
         headroom.with(
             headroom.requestsPerSecond(),
             looksFull.map(headroom.slo()::countedInside).orElse(headroom.slo()));
-    return probed(whole, forecast, fleet);
+    // Replicas that serve no more requests may take the connections that the others need.
+    return unrelieved
+        ? whole.atMost(step -> (1 + Margin.LEAST_WHILE_LEARNING) * forecast.mean()[step], "the expected load, because more replicas did not help")
+        : probed(whole, forecast, fleet);
   }
 
   /** Lowers the headroom to the count of a probe, unless it makes room for a rise. */
@@ -98,32 +101,23 @@ public record RequestNeed(
   }
 
   /**
-   * The usual headroom alone adds no replica to those of a successful probe, or while the capacity
-   * is only the highest rate seen. Neither does the margin of losses from before that probe.
+   * The usual headroom alone adds no replica while the capacity is a mean rate that was served
+   * without waiting, since that rate had the same noise around it.
    */
   private Headroom withinTheCount(Headroom headroom, Forecast forecast, Fleet fleet) {
-    boolean hasRoom =
-        !keepsMargin && headroom.leastRoom() == 0 && capacity.filter(Capacity::isOpen).isPresent();
-    if (!(hasRoom || provenLoad > 0)) {
+    if (keepsMargin || headroom.leastRoom() > 0 || capacity.filter(Capacity::isOpen).isEmpty()) {
       return headroom;
     }
-    double served = serving(fleet) * perReplica().orElse(0.0);
+    double served = serving(fleet) * perReplica().orElseThrow();
     double[] loads = forecast.mean();
     return headroom.atMost(
         step -> {
-          boolean fits =
-              loads[step] <= Math.max(served, provenLoad)
-                  || (!keepsMargin && peak <= provenLoad && !Probe.rises(peak, loads[step]));
-          double room = fits ? served : loads[step];
-          return (fits || hasRoom)
-                  && headroom.requestsPerSecond()[step]
-                      <= Math.max(USUAL_HEADROOM * room, headroom.leastRoom())
-              ? room
-              : Double.POSITIVE_INFINITY;
+          boolean fits = mean <= served && loads[step] <= served + Probe.chance(served);
+          double room = fits ? served : Math.max(served, loads[step]);
+          double usual = Math.max(USUAL_HEADROOM * room, room + 2 * Probe.chance(room));
+          return headroom.requestsPerSecond()[step] <= usual ? room : Double.POSITIVE_INFINITY;
         },
-        hasRoom
-            ? "the expected load, because no request waits"
-            : "a scale-down test has shown that they are enough");
+        "the expected load, because no request waits");
   }
 
   @Override

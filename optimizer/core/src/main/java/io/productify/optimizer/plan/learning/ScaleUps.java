@@ -1,5 +1,9 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.cpu.CpuWindow;
+import io.productify.optimizer.learn.cpu.Saturation;
+import java.util.stream.Stream;
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.learn.capacity.Allowance;
 import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.plan.engine.Fleet;
@@ -38,6 +42,19 @@ record ScaleUps(PlanningContext context, Fleet fleet, SafetyState known) {
     return Math.min(fleet.withPending(), Math.max(known.established(), fleet.running()));
   }
 
+  /** Returns the newest use of CPU. */
+  Saturation.Snapshot use(CpuWindow cpu) {
+    return Saturation.Snapshot.of(cpu).withAtLeast(known.utilization().settledReplicas(fleet.running(), context.now().getEpochSecond()));
+  }
+
+  /** Returns the state of the test against a full resource, and of another one. */
+  UtilizationGuard.Tests tests(Saturation saturation, boolean open, boolean ineffective) {
+    if (open || saturation.test().isOpen()) {
+      return UtilizationGuard.Tests.OPEN;
+    }
+    return ineffective || saturation.test().isPaused(context.now().getEpochSecond()) ? UtilizationGuard.Tests.INEFFECTIVE : UtilizationGuard.Tests.NONE;
+  }
+
   /** Returns the floor for a count that is being tested. */
   int floor(int tested) {
     return assists()
@@ -53,6 +70,21 @@ record ScaleUps(PlanningContext context, Fleet fleet, SafetyState known) {
     return belowContention() < fleet.limits().ceiling()
         ? "more replicas have made it worse"
         : "the limits leave no room to try more replicas";
+  }
+
+  /** Adds the floors of the {@link UtilizationGuard} to a lesson, unless prices decide the plan. */
+  Lesson checked(Lesson lesson, UtilizationGuard.Reading reading) {
+    if (context.parameters().serviceLevel() == 0) {
+      return lesson;
+    }
+    UtilizationGuard.Situation now =
+        new UtilizationGuard.Situation(context.now().getEpochSecond(), context.standing(fleet), allowance(), context.startupSeconds());
+    UtilizationGuard next = known.utilization().after(reading, now);
+    return lesson.withLast(lesson.next().safety().with(next),
+        Stream.concat(
+                Stream.of(next.againstRemovals(reading, now)),
+                next.aboveTheCeiling(reading).map(added -> added.at(floor(added.replicas()))).stream())
+            .toList());
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.plan.request.PlanningContext;
@@ -23,10 +24,11 @@ record UncountedRequests(PlanningContext asked, Learned learned) implements Load
     return new SlowResponses(asked, times, learned.slowResponses())
         .readCpu(sources.cpuPercent())
         .thenApply(
-            cpu ->
-                (context, fleet, load) ->
-                    lesson(new ScaleUps(context, fleet, learned.safety()), times, cpu)
-                        .withFloorsOfTheLoad(context, fleet, load, times.capacity()));
+            cpu -> (context, fleet, load) -> {
+                  ScaleUps scaleUps = new ScaleUps(context, fleet, learned.safety());
+                  return scaleUps.checked(lesson(scaleUps, times, cpu), UtilizationGuard.Reading.of(load.latest(), times.capacity()))
+                        .withFloorsOfTheLoad(context, fleet, load, times.capacity());
+                });
   }
 
   private Lesson lesson(ScaleUps scaleUps, ResponseTimes times, OptionalDouble cpuPercent) {

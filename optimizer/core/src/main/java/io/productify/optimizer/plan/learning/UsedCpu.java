@@ -1,5 +1,7 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.cpu.Ceiling;
@@ -108,8 +110,8 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   private Lesson lesson(Read read) {
     PlanningParameters parameters = read.context.parameters();
     LearnedCpu known = learned.cpu();
-    Saturation.Snapshot use = Saturation.Snapshot.of(read.cpu);
     ScaleUps scaleUps = new ScaleUps(read.context, read.fleet, learned.safety());
+    Saturation.Snapshot use = scaleUps.use(read.cpu);
     double work = use.cores() * use.replicas();
     Saturation saturation =
         known.saturation().after(use, ReplicaResources.situation(scaleUps, work));
@@ -144,7 +146,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
         new Lesson(
             learned.with(startup(read.context, read.cpu), learned.capacity()).with(next),
             need,
-            floors(read, next, ceiling, scaleUps),
+            floors(read, next, scaleUps),
             saturation.hidesLoad(use) ? DataQuality.SATURATED : DataQuality.COMPLETE,
             Optional.empty(),
             new Lesson.Remarks(
@@ -155,10 +157,21 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
                 List.of(),
                 0,
                 Incident.of(saturation, use, Incident.cpuLimit(saturation.limit(read.cpu), unit))));
-    return scaleUps
-        .addedTo(lesson, saturation.test().trial(), use.reading(work), false)
+    return scaleUps.addedTo(scaleUps.checked(lesson, measured(read, need.figures(), scaleUps.tests(saturation, false, false))), saturation.test().trial(), use.reading(work), false)
         .withFloorsOfTheLoad(
             read.context, need.limited(read.fleet), need.work(read.load), Double.POSITIVE_INFINITY);
+  }
+
+  /** No count brings replicas below a ceiling that their idle use exceeds. */
+  private static UtilizationGuard.Reading measured(Read read, CpuFigures cpu, UtilizationGuard.Tests tests) {
+    double ceiling = cpu.idle() < cpu.ceiling().cores() ? cpu.ceiling().cores() : Double.POSITIVE_INFINITY;
+    return new UtilizationGuard.Reading(
+        read.load.latest(),
+        ceiling,
+        cpu.each().stream()
+            .mapToObj(cores -> new UtilizationGuard.Use(Resource.CPU, cores, read.cpu.lastingCores(), ceiling, ceiling, cpu.ceiling().limit()))
+            .toList(),
+        tests);
   }
 
   private StartupTime startup(PlanningContext context, CpuWindow cpu) {
@@ -169,7 +182,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   }
 
   private static List<Floor> floors(
-      Read read, LearnedCpu next, Ceiling ceiling, ScaleUps scaleUps) {
+      Read read, LearnedCpu next, ScaleUps scaleUps) {
     Fleet fleet = read.fleet;
     Saturation.Snapshot use = Saturation.Snapshot.of(read.cpu);
     int full = next.saturation().hidesLoad(use) ? fleet.withPending() : 0;
@@ -183,12 +196,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             Stream.of(
                 Floor.ofAFullResource(
                     Math.max(full, scaleUps.floor(next.saturation().test().replicas())),
-                    use.limit()),
-                Floor.ofTheCeiling(
-                    next.idleCores() < ceiling.cores()
-                        ? Math.min(
-                            fleet.running(), (int) Math.ceil(read.load.latest() / ceiling.cores()))
-                        : 0)))
+                    use.limit())))
         .toList();
   }
 }

@@ -28,7 +28,7 @@ public final class CpuReason {
                     ? ""
                     : " at %d %% now and".formatted(percent(ceiling, cpu.each().getAsDouble())),
                 percent(ceiling, ceiling.cores()),
-                basis(cpu) + saving(cpu))
+                basis(cpu))
         + (cpu.idle() > 0
             ? ", of which an idle one uses %d %%".formatted(percent(ceiling, cpu.idle()))
             : "")
@@ -55,18 +55,6 @@ public final class CpuReason {
                   Figures.plain(cpu.ceiling().limit()),
                   cpu.unit());
     };
-  }
-
-  private static String saving(CpuFigures cpu) {
-    return cpu.ceiling().higher().stream()
-        .mapToObj(
-            cores ->
-                ", and max_cpu_utilization = %d would save about %d %% of the replicas"
-                    .formatted(
-                        percent(cpu.ceiling(), cores),
-                        Math.round(100 * (1 - cpu.workEach() / cpu.workEach(cores)))))
-        .findAny()
-        .orElse("");
   }
 
   private static long percent(Ceiling ceiling, double cores) {

@@ -47,7 +47,7 @@ public final class Figures {
                             length(slo.coveredSeconds())
                                 + (measured.inside() ? " (" + Sight.INSIDE + ")" : ""),
                             percent(measured.lost(), RoundingMode.HALF_UP),
-                            lost,
+                            lost + afterTests(measured.lostAfterTests()),
                             measured.latency().isEmpty()
                                 ? ""
                                 : ", %s %% within latency_ms"
@@ -58,6 +58,14 @@ public final class Figures {
     return "; %s %% %s, %s".formatted(percent(slo.served(), RoundingMode.FLOOR), figures, left)
         + remark
         + learning;
+  }
+
+  private static String afterTests(double percent) {
+    String share = percent(percent, RoundingMode.HALF_UP);
+    return percent > 0
+        ? " (%s %% after the optimizer's own scale-down tests)"
+            .formatted(share.equals("0") ? "under 0.001" : share)
+        : "";
   }
 
   /** Formats a time, rounded down: {@code 5 min}, {@code 30 h} or {@code 7 days}. */

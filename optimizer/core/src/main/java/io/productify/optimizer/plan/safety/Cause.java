@@ -16,7 +16,7 @@ public enum Cause {
   ESTIMATED(
       "the load is %s, and a replica is estimated to serve %s",
       "",
-      "No replica has served that rate yet. It follows from the response time, or from the room at a lower rate.",
+      "No replica has served that rate yet. It follows from a stated limit, or the replicas are nearly idle.",
       "117 requests/s",
       "40"),
   GUESSED(
@@ -61,11 +61,11 @@ public enum Cause {
   PROBE(
       "a scale-down test checks whether these are enough",
       "",
-      "A [scale-down test](capacity.md#scale-down-tests) is undone if requests fail or slow down. To end it at once, [pause scale-downs](../how-to/pause-scaling.md) and raise the minimum. No test exceeds a configured `requests_per_second_per_replica`."),
+      "A [scale-down test](capacity.md#scale-down-tests) is undone if requests fail or slow down. To end it at once, [pause scale-downs](../how-to/pause-scaling.md) and raise the minimum. No test exceeds the [allowed load](capacity.md#the-allowed-load)."),
   PROVEN_RATE(
       "%s would need only %s, but fewer are not known to be enough",
       "",
-      "The count falls only as far as the rates that replicas have already served allow. Further steps need scale-down tests, which observe mode does not have.",
+      "The count falls only as far as the rates that replicas have already served allow. Further steps need a stated limit and scale-down tests, which observe mode does not have.",
       "117 requests/s",
       "3"),
   RECENT_WORK(
@@ -75,11 +75,13 @@ public enum Cause {
   UNMEASURED(
       "no replica is removed until the utilization is measured again",
       "",
-      "A resource was full, or its series are missing. No count falls until it is [measured](capacity.md#measured-utilization) again, for at most 15 minutes."),
+      "The series of a resource are missing. No count falls until it is [measured](capacity.md#measured-utilization) again, for at most 15 minutes."),
+  ABOVE_THE_ALLOWED_LOAD(
+      "fewer replicas would exceed their allowed %s now", "",
+      "The forecast or the counted load asks for fewer than [what is measured now](safety-rules.md#two-rules-on-what-is-measured).", "CPU"),
   ABOVE_THE_CEILING(
-      "fewer replicas would exceed the CPU ceiling now",
-      "",
-      "The CPU is forecast to fall, and has not yet."),
+      "the use of %s is above its ceiling", "",
+      "The counted load [does not explain that use](safety-rules.md#two-rules-on-what-is-measured), so replicas are added as by an HPA.", "CPU"),
   EXPENSIVE_HOUR(
       "requests took more CPU at this time on earlier days",
       "",

@@ -79,8 +79,17 @@ public record Floor(int replicas, Correction.Kind kind, Cause cause, String reas
     return new Floor(replicas, Correction.Kind.REMOVAL, Cause.UNMEASURED);
   }
 
-  public static Floor ofTheCeiling(int replicas) {
-    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.ABOVE_THE_CEILING);
+  public static Floor ofTheAllowedLoad(int replicas, String measure) {
+    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.ABOVE_THE_ALLOWED_LOAD, Cause.ABOVE_THE_ALLOWED_LOAD.text(measure));
+  }
+
+  public static Floor ofAHighUse(int replicas, String resource) {
+    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.ABOVE_THE_CEILING, Cause.ABOVE_THE_CEILING.text(resource));
+  }
+
+  /** Returns this floor with another count. */
+  public Floor at(int count) {
+    return new Floor(count, kind, cause, reason);
   }
 
   public static Floor ofExpensiveRequests(int replicas) {

@@ -6,6 +6,7 @@ import io.productify.optimizer.learn.capacity.Contention;
  * What the safety rules know of an application, whatever is learned of its capacity.
  *
  * @param memory not saved
+ * @param utilization not saved
  * @param established the replicas that have run, and were still ordered at the last plan; not saved
  */
 public record SafetyState(
@@ -14,28 +15,30 @@ public record SafetyState(
     Deaths deaths,
     MemoryByRate memory,
     Contention contention,
-    int established) {
+    UtilizationGuard utilization, int established) {
   public static final SafetyState NONE =
       new SafetyState(
-          Rollback.NONE, VanishedLoad.NONE, Deaths.NONE, MemoryByRate.NONE, Contention.NONE, 0);
+          Rollback.NONE, VanishedLoad.NONE, Deaths.NONE, MemoryByRate.NONE, Contention.NONE, UtilizationGuard.NONE, 0);
 
   public SafetyState with(Rollback next) {
-    return new SafetyState(next, vanished, deaths, memory, contention, established);
+    return new SafetyState(next, vanished, deaths, memory, contention, utilization, established);
   }
 
   public SafetyState with(VanishedLoad next) {
-    return new SafetyState(rollback, next, deaths, memory, contention, established);
+    return new SafetyState(rollback, next, deaths, memory, contention, utilization, established);
   }
 
   public SafetyState with(Deaths next, MemoryByRate read) {
-    return new SafetyState(rollback, vanished, next, read, contention, established);
+    return new SafetyState(rollback, vanished, next, read, contention, utilization, established);
   }
 
   public SafetyState with(Contention next, int replicas) {
-    return new SafetyState(rollback, vanished, deaths, memory, next, replicas);
+    return new SafetyState(rollback, vanished, deaths, memory, next, utilization, replicas);
   }
 
-  /** Notes the lowest count of an answer. */
+  public SafetyState with(UtilizationGuard next) { return new SafetyState(rollback, vanished, deaths, memory, contention, next, established); }
+
+/** Notes the lowest count of an answer. */
   public SafetyState answered(int replicas, long epochSecond) {
     return with(deaths.answered(replicas, epochSecond), memory);
   }

@@ -37,7 +37,6 @@ public enum Platform {
       %3$s""";
 
   private static final String CAPACITY = "requests_per_second_per_replica";
-  private static final String REPLACE = "  # Replace with what one replica serves.\n";
   private static final Pattern OBJECT_NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]*[a-z0-9])?");
 
   private final String instruction;
@@ -72,19 +71,7 @@ public enum Platform {
 
   /** Returns the spelling of a key of a policy. */
   public String key(String key) {
-    return switch (this) {
-      case NOMAD -> key;
-      case SWARM -> "swarmctl." + key;
-      case KUBERNETES ->
-          Map.of(
-                  "load",
-                  "load.name",
-                  "load_matchers",
-                  "load.matchers",
-                  "max_cpu_utilization",
-                  "load.maxCpuUtilization")
-              .getOrDefault(key, "load.parameters." + key);
-    };
+    return orchestrator().key(key);
   }
 
   /** Returns a key of a policy with its value. */
@@ -97,13 +84,9 @@ public enum Platform {
     };
   }
 
-  /** Returns a key of a policy with a number. A label of Swarm is always text. */
-  public String number(String key, long value) {
-    return switch (this) {
-      case NOMAD -> key + " = " + value;
-      case SWARM -> setting(key, Long.toString(value));
-      case KUBERNETES -> key(key) + ": " + value;
-    };
+  /** Returns the minimum of a policy for a service of which only the load is known. */
+  public int exampleMinimum() {
+    return this == KUBERNETES ? 2 : 1;
   }
 
   /** Returns the policy, labels or resource that scale by a load. */
@@ -117,7 +100,7 @@ public enum Platform {
   }
 
   public String configuration(ScalingTarget target, boolean queue, boolean ofAModel) {
-    return configuration(target, PolicyTerms.examples(this == KUBERNETES ? 2 : 1, queue, ofAModel));
+    return configuration(target, PolicyTerms.examples(exampleMinimum(), queue, ofAModel));
   }
 
   public String configuration(ScalingTarget target, PolicyTerms terms) {
@@ -142,7 +125,8 @@ public enum Platform {
     labels.values().removeIf(String::isEmpty);
     StringBuilder lines = new StringBuilder();
     labels.forEach((key, value) -> lines.append(setting(key, value)).append('\n'));
-    lines.append(needsCapacity(load) ? setting(CAPACITY, terms.typedCapacity()) + REPLACE : "");
+    lines.append(
+        terms.statesCapacity(load) ? setting(CAPACITY, terms.typedCapacity()) + remark(terms) : "");
     return "deploy:\n  labels:\n" + lines.toString().indent(4);
   }
 
@@ -158,8 +142,8 @@ public enum Platform {
             + field("matchers", LabelMatcher.text(identity.matchers()))
             + "serviceLevel: %s\n".formatted(terms.serviceLevel())
             + field("maxWait", terms.maxWait())
-            + (needsCapacity(load)
-                ? "parameters: {%s: %s}".formatted(CAPACITY, terms.typedCapacity()) + REPLACE
+            + (terms.statesCapacity(load)
+                ? "parameters: {%s: %s}".formatted(CAPACITY, terms.typedCapacity()) + remark(terms)
                 : "");
     return RESOURCE.formatted(
         OBJECT_NAME.matcher(name).matches() ? yaml(name) : "YOUR-WORKLOAD",
@@ -170,9 +154,8 @@ public enum Platform {
         terms.max());
   }
 
-  /** Without a counter of errors no capacity is learned. */
-  static boolean needsCapacity(NamedLoad load) {
-    return NamedLoad.BUILT_IN.contains(load.source());
+  private static String remark(PolicyTerms terms) {
+    return "  # " + terms.remark() + ".\n";
   }
 
   private static String field(String name, String value) {

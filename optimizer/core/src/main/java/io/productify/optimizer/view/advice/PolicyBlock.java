@@ -33,10 +33,9 @@ public final class PolicyBlock {
       }
       """;
 
-  /** For a load without a counter of errors, from which no capacity is learned. */
   private static final String CAPACITY =
       """
-      # Replace with what one replica serves:
+      # %s:
       requests_per_second_per_replica = %s
       """
           .indent(8);
@@ -59,14 +58,14 @@ public final class PolicyBlock {
             .filter(NamedLoad::isQuery)
             .map(NamedLoad::name)
             .orElse("vector(0)");
-    boolean typed = Platform.needsCapacity(target.identity().loadOrDefault());
+    boolean typed = terms.statesCapacity(target.identity().loadOrDefault());
     return SCALING.formatted(
         terms.min(),
         terms.max(),
         quoted(query),
         lines,
         terms.serviceLevel(),
-        typed ? CAPACITY.formatted(terms.typedCapacity()) : "");
+        typed ? CAPACITY.formatted(terms.remark(), terms.typedCapacity()) : "");
   }
 
   /** Returns the keys of a strategy block that name a target, without those that it implies. */

@@ -52,6 +52,7 @@ public record ApplicationView(
    * @param cpu the use of the replicas, if that is the load
    * @param model the first tokens, if the load is that of model servers
    * @param unit that of the load; empty if none was read
+   * @param advice what a limit would save, if the policy states none
    */
   public record Counting(
       double rateLimited,
@@ -59,7 +60,8 @@ public record ApplicationView(
       Optional<QueueState.Figures> queue,
       Optional<CpuFigures> cpu,
       Optional<FirstTokens> model,
-      Optional<String> unit) {
+      Optional<String> unit,
+      Optional<String> advice) {
 
     static Counting of(Decision decision) {
       return new Counting(
@@ -68,7 +70,8 @@ public record ApplicationView(
           decision.queue(),
           decision.cpu(),
           FirstTokens.of(decision),
-          decision.unit());
+          decision.unit(),
+          decision.advice());
     }
   }
 

@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.learn.resource.Work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -59,7 +60,7 @@ class CapacityLearnerTest {
     double bad = 0;
     for (int step = 0; step < steps; step++) {
       now += 15;
-      learner.advanceTo(now, conditions());
+      learner.advanceTo(now, 1, conditions());
       learner.begin((all - refused) / replicas, conditions(), now);
       Causes causes =
           learner.observe(
@@ -87,13 +88,13 @@ class CapacityLearnerTest {
     int most = 0;
     for (int step = 0; step < steps; step++) {
       now += 15;
-      learner.advanceTo(now, conditions());
+      learner.advanceTo(now, 1, conditions());
       learner.begin(500.0 / replicas, conditions(), now);
       learner.observe(
           new Sample(now, 15, 7500, replicas, 500, 500.0 / replicas, failedShare, 0, 0, seconds),
           turnover,
           conditions());
-      most = Math.max(most, learner.trialReplicas(0));
+      most = Math.max(most, learner.trialReplicas(0, conditions()));
     }
     return most;
   }
@@ -167,7 +168,7 @@ class CapacityLearnerTest {
   /** Serves 62.5 requests/s on each of eight replicas, whose CPU would be full at 200. */
   private double capacityAtAThirdOfTheCpu() {
     Resource cpu = Resource.of("CPU", 1, 0.31, new Resource.Demand(0.005, 0));
-    measured = new MeasuredCapacity(List.of(cpu), 500, Optional.empty(), 0);
+    measured = new MeasuredCapacity(List.of(cpu), 500, Optional.empty(), 0, Work.UNKNOWN, 0);
     tried(40, 8, 0, 0.1);
     return capacity();
   }
@@ -177,31 +178,23 @@ class CapacityLearnerTest {
         new MeasuredCapacity(
             List.of(Resource.of(resource, limit, 0, new Resource.Demand(perRequest, 0))),
             500,
-            Optional.empty(),
-            0);
+            Optional.empty(), 0, Work.UNKNOWN, 0);
   }
 
   @Test
-  void anExportedLimitThatWasNearlyReachedSetsTheCapacityUntilAnotherIsConfirmed() {
+  void anExportedLimitOnlyLowersTheCapacity() {
     measure("CPU", 1, 0.01);
     tried(40, 8, 0, 0.1);
-    assertThat(capacity()).isEqualTo(90);
+    assertThat(capacity()).isEqualTo(62.5);
 
-    failUntilMoreReplicasCome();
-    assertThat(capacity()).isEqualTo(90);
-
-    failUntilMoreReplicasCome();
-    assertThat(capacity()).isLessThan(62.5);
-  }
-
-  @Test
-  void afterAFasterReleaseTheCapacityStaysWithinAStepOfTheProvenRate() {
-    measure("CPU", 1, 0.01);
-    tried(40, 8, 0, 0.1);
     measure("CPU", 1, 0.004);
+    assertThat(capacity()).isEqualTo(62.5);
 
-    assertThat(capacity()).isCloseTo(62.5 / 0.65, withinPercentage(1));
+    measure("CPU", 1, 0.02);
+    assertThat(capacity()).isEqualTo(45);
   }
+
+
 
   private double unloadedSeconds() {
     return learner
@@ -264,13 +257,13 @@ class CapacityLearnerTest {
   }
 
   @Test
-  void oneCoincidenceLowersNoCapacityWhileUtilizationShowsRoom() {
+  void aCoincidenceIsForgottenOnceItsRateHasBeenServedAgain() {
     double before = capacityAtAThirdOfTheCpu();
 
     for (int coincidence = 0; coincidence < 3; coincidence++) {
       failUntilMoreReplicasCome();
+      tried(130, 8, 0, 0.1);
       assertThat(capacity()).isEqualTo(before);
-      tried(60, 8, 0, 0.1);
     }
   }
 
@@ -279,7 +272,9 @@ class CapacityLearnerTest {
     double before = capacityAtAThirdOfTheCpu();
 
     failUntilMoreReplicasCome();
+    tried(60, 13, 0, 0.1);
     failUntilMoreReplicasCome();
+    tried(1000, 13, 0, 0.1);
 
     assertThat(capacity()).isLessThan(0.8 * before);
   }
@@ -296,7 +291,7 @@ class CapacityLearnerTest {
     play(12, 8, 750, 0);
     assertThat(play(2, 8, 750, 300) + play(12, 13, 750, 300) + play(2, 8, 750, 300)).isZero();
     assertThat(learner.limited()).isCloseTo(300, within(0.01));
-    assertThat(learner.trialReplicas(0)).isZero();
+    assertThat(learner.trialReplicas(0, conditions())).isZero();
   }
 
   @Test
@@ -309,7 +304,7 @@ class CapacityLearnerTest {
   void theVerdictOnARateLimiterCoversItsVariation() {
     findARateLimiter();
     assertThat(play(4, 8, 750, 200) + play(4, 8, 750, 450)).isZero();
-    assertThat(learner.trialReplicas(0)).isZero();
+    assertThat(learner.trialReplicas(0, conditions())).isZero();
   }
 
   @Test
@@ -334,7 +329,7 @@ class CapacityLearnerTest {
     findARateLimiter();
     now += 3600;
     play(2, 8, 750, 300);
-    assertThat(learner.trialReplicas(0)).isEqualTo(13);
+    assertThat(learner.trialReplicas(0, conditions())).isEqualTo(13);
   }
 
   /** Until they are scraped, the one replica that is known seems to serve all, or a quarter. */
@@ -357,7 +352,7 @@ class CapacityLearnerTest {
     play(4, 6, 750, 0);
     play(12, 10, 1250, 0);
 
-    assertThat(learner.trialReplicas(0)).isGreaterThan(10);
+    assertThat(learner.trialReplicas(0, conditions())).isGreaterThan(10);
   }
 
   @Test
@@ -366,7 +361,7 @@ class CapacityLearnerTest {
     measuresRate = false;
     accepts = 70;
     play(1, 8, 750, 0);
-    assertThat(learner.trialReplicas(0)).isEqualTo(13);
+    assertThat(learner.trialReplicas(0, conditions())).isEqualTo(13);
   }
 
   @Test
@@ -389,7 +384,7 @@ class CapacityLearnerTest {
 
     learner.expire(now + secondsLater, 0, conditions());
 
-    assertThat(learner.trialReplicas(0)).isEqualTo(replicas);
+    assertThat(learner.trialReplicas(0, conditions())).isEqualTo(replicas);
   }
 
   /** The lines are in the form in which version 0.2 has saved them. */
@@ -401,7 +396,7 @@ class CapacityLearnerTest {
             "outcomes.refused.limiter.at 999000\noutcomes.refused.limiter.refused.mean 300"));
 
     assertThat(play(4, 8, 750, 300)).isZero();
-    assertThat(learner.trialReplicas(0)).isZero();
+    assertThat(learner.trialReplicas(0, conditions())).isZero();
   }
 
   @Test
@@ -410,7 +405,7 @@ class CapacityLearnerTest {
     learner.migrate(
         Checkpoint.read("outcomes.refused.waiting %d 30 800 8 8 0.1 800 0 0 200".formatted(now)));
 
-    assertThat(learner.trialReplicas(0)).isEqualTo(13);
+    assertThat(learner.trialReplicas(0, conditions())).isEqualTo(13);
     assertThat(play(12, 13, 1000, 0)).isCloseTo(30 * 200, within(1.0));
   }
 
@@ -428,7 +423,17 @@ class CapacityLearnerTest {
     learner.exchange(document.part("replica"));
     learner.migrate(document);
 
-    assertThat(capacity()).isCloseTo(50, within(0.01));
+    assertThat(capacity()).isCloseTo(50, within(0.01)); }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"probe.since 998000, 72", "limit.rate 100, 72", "stretch 1.4, 72", "stretch 1, 90"})
+  void aRateOfVersion2GetsRoomIfItMayBeNearSaturation(String line, double rate) {
+    Checkpoint state = Checkpoint.read("unloaded 999000 120 60000 10 50 0 0 0.1\nconcurrency_limit 9\nhighest_rate 90\ncapacity 99\n" + line);
+
+    learner.exchange(state);
+    learner.leaveRoom(state);
+
+    assertThat(capacity()).isCloseTo(rate, within(0.01));
   }
 
   @Test

@@ -1,5 +1,8 @@
 package io.productify.optimizer.learn.capacity;
 
+import java.util.List;
+import io.productify.optimizer.learn.resource.Work;
+import io.productify.optimizer.learn.capacity.RelievedHarm.Onset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -23,10 +26,10 @@ class LearnedReplicaTest {
   private static final Objective PROMISE =
       new Objective(99.9, Optional.empty(), 7, Double.POSITIVE_INFINITY);
 
-  private Conditions conditions = conditions(PROMISE, true);
-  private LearnedReplica replica = LearnedReplica.of(14, 14, 0.25, 1_700_000_000);
+  private Conditions conditions = conditions(PROMISE, Work.UNKNOWN);
+  private LearnedReplica replica = LearnedReplica.of(14, 0.25, 1_700_000_000);
 
-  private static Conditions conditions(Objective objective, boolean withoutLossMargin) {
+  private static Conditions conditions(Objective objective, Work work) {
     return new Conditions(
         objective,
         0.25,
@@ -37,14 +40,12 @@ class LearnedReplicaTest {
         true,
         true,
         true,
-        withoutLossMargin,
-        false,
-        MeasuredCapacity.NONE);
+        true, false, new MeasuredCapacity(List.of(), 0, Optional.empty(), 0, work, 0));
   }
 
   @BeforeEach
   void begin() {
-    play("serves 5 250");
+    play("serves 5 250; waits 60; serves 5 250; waits 60; serves 5 250");
   }
 
   /** Returns the next two minutes. */
@@ -68,42 +69,49 @@ class LearnedReplicaTest {
       String[] words = step.split(" ", -1);
       double[] numbers = Arrays.stream(words).skip(1).mapToDouble(Double::parseDouble).toArray();
       switch (words[0]) {
-        case "serves" -> {
+        case "serves", "tests" -> {
           for (int time = 0; time < (numbers.length > 2 ? numbers[2] : 1); time++) {
-            Proof proof = new Proof(next(20, numbers[0], numbers[1], 0), conditions);
-            replica = proof.update(replica);
+            Sample window = next(20, numbers[0], numbers[1], 0);
+            replica = new Proof(window, conditions, words[0].equals("tests") ? numbers[0] : 0).update(replica);
           }
         }
-        case "fails" -> {
+        case "fails", "breaks" -> {
           Sample harm = next(20, numbers[0], numbers[1], numbers[2]);
           Sample relief = next(40, numbers[0] / 2, numbers[3], 0);
-          replica = new RelievedHarm(replica, harm, relief, 0, conditions).measured(true);
-          replica = new RelievedHarm(replica, harm, relief, 0, conditions).learned();
+          Onset onset = new Onset(0, words[0].equals("breaks") ? numbers[0] : 0, numbers[1] > 2 * numbers[3]);
+          replica = new RelievedHarm(replica, harm, relief, onset, conditions).measured(true);
+          replica = new RelievedHarm(replica, harm, relief, onset, conditions).learned();
         }
-        case "waits" -> replica = replica.at(replica.now() + 60 * (long) numbers[0]);
+        case "states" -> {
+          conditions = conditions(new Objective(99.9, Optional.empty(), 7, numbers[0]), conditions.measured().work());
+          replica = replica.afterANewSetting().following(conditions);
+        }
+        case "uses" -> {
+          conditions = conditions(conditions.objective(), new Work(0, numbers[0] / 1000, 0, 1 / numbers[1]));
+          play("waits 0");
+        }
+        case "waits" -> replica = replica.at(replica.now() + 60 * (long) numbers[0]).following(conditions);
         case "restarts" -> {
           Checkpoint saved = new Checkpoint();
           replica.exchange(saved);
-          replica = LearnedReplica.NONE.exchange(Checkpoint.read(saved.text()));
+          replica = LearnedReplica.NONE.exchange(Checkpoint.read(saved.text())).following(conditions);
         }
         default -> throw new IllegalArgumentException(step);
       }
     }
   }
 
-  private double reachAfter(int minutes) {
-    return new Reach(replica, conditions)
-        .after(new Sample(replica.now() + 60L * minutes, 60, 1, 20, 200, 10, 0, 0, 0, 0.25));
-  }
+
 
   @ParameterizedTest(name = "{0}")
   @CsvFileSource(resources = "/replica-cases.txt", delimiter = '|')
-  void transitions(String name, String steps, double millis, double proven, double capacity) {
-    play(steps);
+  void transitions(String name, String steps, double millis, double proven, double capacity, double allowed) { play(steps);
+
 
     assertThat(1000 * replica.seconds()).as(name).isCloseTo(millis, withinPercentage(0.5));
     assertThat(replica.proven()).as(name).isCloseTo(proven, withinPercentage(0.5));
-    assertThat(replica.capacity()).as(name).isCloseTo(capacity, withinPercentage(0.5));
+    assertThat(replica.capacity(conditions)).as(name).isCloseTo(capacity, withinPercentage(0.5));
+assertThat(replica.allowed(conditions).rate()).as(name).isCloseTo(allowed, withinPercentage(0.5));
   }
 
   /**
@@ -116,12 +124,12 @@ class LearnedReplicaTest {
     "12, 1000, 0, 0, HARM, NOISE",
     "12, 1000, 0, 600, HARM, HARM",
     "12, 2000, 0, 0, HARM, HARM",
-    "16, 1000, 0, 0, HARM, HARM",
+    "17, 1000, 0, 0, HARM, HARM",
     "12, 1000, 0.5, 0, HARM, HARM",
     "12, 250, 0.5, 0, NOISE, NOISE",
     "12, 250, 0.5, 60, HARM, NOISE",
     "12, 250, 1.5, 0, HARM, NOISE",
-    "16, 250, 1.5, 0, HARM, HARM",
+    "17, 250, 1.5, 0, HARM, HARM",
     "12, 250, 3, 0, HARM, HARM"
   })
   void aSampleIsJudgedByTheNoiseOfItsService(
@@ -145,49 +153,15 @@ class LearnedReplicaTest {
                             replica.now(),
                             lastedSeconds,
                             0))
-                .map(baseline -> replica.with(baseline).classify(sample, PROMISE)))
+                .map(baseline -> replica.with(baseline).classify(sample, conditions)))
         .containsExactly(quiet, noisy);
   }
 
-  @Test
-  void aRateBeyondTheKneeIsTriedAgainAfterAnHourThenEightAndAtLastDaily() {
-    for (int minutes : new int[] {60, 480, 1440, 1440}) {
-      play("serves 15 400");
 
-      assertThat(reachAfter(29)).isEqualTo(14);
-      assertThat(reachAfter(minutes - 1)).as("within %d minutes", minutes).isEqualTo(14.5);
-      assertThat(reachAfter(minutes)).as("after %d minutes", minutes).isGreaterThan(15);
-      play("waits " + minutes);
-    }
-  }
 
-  /**
-   * Ten workers of 250 ms are saturated at 40 requests/s. The response times are those of Erlang C
-   * at 80, 90 and 95 % of that.
-   */
-  @ParameterizedTest
-  @CsvSource({"32, 301", "36, 417", "38, 663"})
-  void withALatencyNoProbeSaturatesAPool(int rate, int millis) {
-    conditions =
-        conditions(
-            new Objective(
-                99.9, Optional.of(new LatencyObjective(4, 99.9)), 7, Double.POSITIVE_INFINITY),
-            true);
-    replica = LearnedReplica.of(35, 35, 0.25, replica.now());
 
-    play("serves 38 663; serves %d %d 30".formatted(rate, millis));
 
-    assertThat(new Reach(replica, conditions).after(replica.lastServed())).isBetween(38.0, 39.5);
-  }
 
-  @Test
-  void aMarginAfterLossesDoesNotHideTheKnee() {
-    conditions = conditions(PROMISE, false);
-
-    play("serves 14 362; serves 11 250 60");
-
-    assertThat(reachAfter(0)).isLessThan(14.5);
-  }
 
   @Test
   void errorsThatMoreReplicasDoNotEndAreUsualUntilFarFewerCome() {
@@ -195,7 +169,7 @@ class LearnedReplicaTest {
     Sample fewer = next(20, 12, 250, 0.5);
 
     Unloaded unloaded =
-        new RelievedHarm(replica, harm, next(30, 8, 250, 2), 0, conditions)
+        new RelievedHarm(replica, harm, next(30, 8, 250, 2), Onset.NONE, conditions)
             .measured(false)
             .baseline()
             .unloaded();
@@ -227,61 +201,38 @@ class LearnedReplicaTest {
                 """))
             .at(1_700_000_000);
 
-    assertThat(replica.capacity()).isEqualTo(7);
+    assertThat(replica.capacity(conditions)).isEqualTo(7);
     play("restarts; waits 50");
-    assertThat(replica.capacity()).isEqualTo(14);
+    assertThat(replica.capacity(conditions)).isEqualTo(14);
   }
 
   @Test
   void withoutALoadNothingIsProven() {
-    assertThat(LearnedReplica.of(0, 5, 0.1, 1).hasBegun()).isFalse();
+    assertThat(LearnedReplica.of(0, 0.1, 1).hasBegun()).isFalse();
   }
 
-  /**
-   * Full replicas have answered 48 requests/s. Without waiting 65 % of that are proven, and else 80
-   * %.
-   */
-  @ParameterizedTest
-  @CsvSource({"250, 0, 0.8125", "250, 60, 1", "2000, 0, 1"})
-  void theDistanceFromWhatFullReplicasHaveShownCountsAsAMargin(
-      int millis, int minutes, double share) {
-    play("fails 80 %d 40 250; waits %d".formatted(millis, minutes));
 
-    assertThat(replica.usedShare()).isCloseTo(share, withinPercentage(0.5));
-  }
 
-  @ParameterizedTest
-  @CsvSource({"50, false", "70, true"})
-  void afterAnHourOfIneffectiveProbesTheNextWaitsForAnHour(int minutes, boolean starts) {
-    play("serves 10 250; waits 60");
-    Probe ended = new Probe(0, replica.now(), 200, 2, 0);
-    play("waits " + minutes);
-    Sample served = next(20, 10, 250, 0);
 
-    Probe next =
-        ended.next(
-            new Probe.Situation(replica.now(), 20, 1, 0, 200, 200, 200, false),
-            Optional.of(served),
-            replica,
-            conditions);
 
-    assertThat(next.replicas() > 0).isEqualTo(starts);
-  }
+  /** Twenty replicas have served 280 requests/s. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(delimiter = '|', textBlock = """
+          no limit is stated | waits 0 | 10 | 280 | 0
+          one is | states 20 | 10 | 280 | 18
+          far below it a step is larger | states 100 | 10 | 280 | 13
+          less than a step is left | states 16 | 10 | 280 | 0
+          the load rises | states 20 | 10 | 240 | 0
+          a scale-up was ordered lately | states 20 | 9 | 280 | 0
+          a step has failed a month ago | states 20; breaks 15.5 2000 30 250; waits 43200 | 10 | 280 | 0
+          """)
+  void aProbeApproachesOnlyALimitThatIsStated(String when, String steps, int minutes, double earlier, int replicas) {
+    play(steps);
+    Sample served = next(20, 14, 250, 0);
 
-  @Test
-  void aFurtherStepOfAProbeKeepsItsBackoff() {
-    play("serves 10 250");
-    Probe step = new Probe(20, replica.now(), 200, 2, 0);
-    Sample served = next(20, 10, 250, 0);
+    Probe next = Probe.NONE.paused(replica.now() - 60L * minutes)
+        .next(new Probe.Situation(replica.now(), 20, 1, 0, earlier, 280, 280, 280), Optional.of(served), replica, conditions);
 
-    Probe further =
-        step.next(
-            new Probe.Situation(replica.now(), 20, 1, 0, 200, 200, 200, false),
-            Optional.of(served),
-            replica,
-            conditions);
-
-    assertThat(further.replicas()).isBetween(1, 19);
-    assertThat(further.repeats()).isEqualTo(2);
+    assertThat(next.replicas()).as(when).isEqualTo(replicas);
   }
 }

@@ -3,6 +3,7 @@ package io.productify.optimizer.learn.headroom;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.learn.Checkpoint;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,7 @@ class ErrorBudgetTest {
   @Test
   void withoutLoadEverythingWasServed() {
     assertThat(budget.slo(99.9, 7, true))
-        .isEqualTo(new SloStatus(99.9, 7, 100, 1, true, 0, 0, 0, 0, Optional.empty()));
+        .isEqualTo(new SloStatus(99.9, 7, 100, 1, true, 0, 0, 0, 0, 0, Optional.empty()));
   }
 
   @Test
@@ -86,5 +87,68 @@ class ErrorBudgetTest {
     days.add(2 * 86_400 - 1, 300, 100, 0);
 
     assertThat(days.unservedByDay(3, 2 * 86_400)).containsExactly(0.1, 0.25, Double.NaN);
+  }
+
+  /** Books 1,000 requests at a load above the known peak. */
+  private void bookAtANewPeak(long epochSecond, double lost, double afterTest) {
+    Booking.Requests requests = new Booking.Requests(0, 1000, lost, 0, lost);
+    budget.book(new Booking(epochSecond, 200, requests, Optional.empty(), lost, afterTest), 1, 100);
+  }
+
+  private static SloStatus.Counted counted(ErrorBudget of) {
+    return of.withCounted(of.slo(99, 7, false), Optional.empty()).measured().orElseThrow();
+  }
+
+  @Test
+  void lossesAfterAScaleDownTestAreCountedApartUntilTheyLeaveTheWindow() {
+    bookAtANewPeak(0, 100, 0);
+    bookAtANewPeak(60, 300, 200);
+    assertThat(counted(budget).lost()).isCloseTo(20, within(1e-9));
+    assertThat(counted(budget.copy()).lostAfterTests()).isCloseTo(10, within(1e-9));
+
+    bookAtANewPeak(30L * DAY, 500, 0);
+    assertThat(counted(budget).lostAfterTests()).isZero();
+    assertThat(budget.copy().slo(99, 7, false).requestsLostAfterTests()).isEqualTo(200);
+  }
+
+  @Test
+  void lossesAfterAScaleDownTestSurviveARestartAndAreSavedOnlyIfThereAreAny() {
+    bookAtANewPeak(0, 100, 0);
+    assertThat(saved()).doesNotContain("scale_down");
+    bookAtANewPeak(60, 200, 200);
+
+    ErrorBudget restored = new ErrorBudget();
+    restored.exchange(Checkpoint.read(saved()));
+
+    assertThat(counted(restored).lostAfterTests()).isCloseTo(10, within(1e-9));
+    assertThat(restored.slo(99, 7, false).requestsLostAfterTests()).isZero();
+  }
+
+  private String saved() {
+    Checkpoint state = new Checkpoint();
+    budget.exchange(state);
+    return state.text();
+  }
+
+  @Test
+  void aLossAfterAScaleDownTestAsksForASaveEvenIfNoMarginWouldHaveHelped() {
+    Booking.Requests requests = new Booking.Requests(0, 1000, 50, 0, 50);
+    budget.book(new Booking(0, 10, requests, Optional.empty(), 0, 50), 1, 100);
+    assertThat(budget.revision()).isPositive();
+  }
+
+  @Test
+  void theRetriesAfterAScaleDownTestAreNoNewPeak() {
+    bookAtANewPeak(0, 500, 100);
+    assertThat(budget.hasMissedNewPeak(7)).isFalse();
+  }
+
+  @Test
+  void aNewPeakIsBlamedOnlyWhileScaleDownTestsHaveCausedLessThanHalfOfTheLosses() {
+    bookAtANewPeak(0, 100, 0);
+    bookAtANewPeak(60, 99, 99);
+    assertThat(budget.hasMissedNewPeak(7)).isTrue();
+    bookAtANewPeak(120, 1, 1);
+    assertThat(budget.hasMissedNewPeak(7)).isFalse();
   }
 }

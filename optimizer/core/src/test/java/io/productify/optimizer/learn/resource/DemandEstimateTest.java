@@ -100,10 +100,7 @@ class DemandEstimateTest {
     play(60, minute -> 100, 0.05, 0);
     estimate = estimate.fullAt(1000);
 
-    assertThat(LearnedDemands.NONE.after(List.of(estimate), 1000).areInDoubt(1000)).isTrue();
-    assertThat(LearnedDemands.NONE.after(List.of(estimate), 1900).areInDoubt(1900)).isFalse();
     assertThat(play(1, minute -> 100, 0.08, 0).perRequest()).isCloseTo(0.08, withinPercentage(10));
-    assertThat(LearnedDemands.NONE.after(List.of(estimate), 1060).areInDoubt(1060)).isFalse();
   }
 
   @Test

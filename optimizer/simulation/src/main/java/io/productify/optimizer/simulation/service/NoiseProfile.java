@@ -66,7 +66,7 @@ public final class NoiseProfile {
   }
 
   /** Returns the requests per second of all routes. */
-  double requests(double load) {
+  public double requests(double load) {
     return load + routes.stream().mapToDouble(route -> route.rate(load)).sum();
   }
 

@@ -208,6 +208,13 @@ public final class ServiceProfile {
     return cpu;
   }
 
+  /**
+   * Returns the utilization of the slowest replica with the highest weight, divided by the mean.
+   */
+  public double mostUneven() {
+    return (1 + weightSpread) / (1 - speedSpread);
+  }
+
   /** Returns the requests per second of a saturated replica. */
   public double throughput() {
     return workers / workSeconds;

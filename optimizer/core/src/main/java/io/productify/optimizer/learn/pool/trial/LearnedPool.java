@@ -28,7 +28,7 @@ public record LearnedPool(
    * more replicas                                consequence
    * count more than resting workers did          the pool has only those workers
    * count more than busy workers did             the usual work gets room too
-   * end bad requests, or far slower answers      a cap
+   * end bad requests, or far slower answers      a cap, and the second time a lower capacity
    * do not lessen bad requests                   these are the usual ones
    * </pre>
    */
@@ -52,19 +52,10 @@ public record LearnedPool(
             && (failed || waited)
             && now.sign() == FullPool.Sign.NONE
             && PoolWindow.exceeds(before.rate() * now.replicas(), now.load());
-    return new LearnedPool(
-        hid ? left : shown,
-        begun,
-        recalled,
-        judged.begun(now),
-        bad,
-        lacked
-            ? cap.after(
-                safeRate(now.each()),
-                waited,
-                full.test().trial().before().epochSecond(),
-                now.epochSecond())
-            : cap);
+    Cap next = lacked ? cap.after(safeRate(now.each()), waited, full.test().trial().before().epochSecond(), now.epochSecond()) : cap;
+    ShownCapacity known = hid ? left : shown;
+    boolean again = lacked && next.isConfirmed();
+    return new LearnedPool(again ? known.atMost(next.rate()) : known, begun, recalled, judged.begun(now), bad, again ? Cap.NONE : next);
   }
 
   /** A dependency may have recovered by chance, so a cap takes at most half of the capacity. */
