@@ -96,6 +96,39 @@ final class JobRun {
     hour.phases().forEach(this::printPhase);
   }
 
+  /** Prints the losses, the incidents and the counts of a steady load. */
+  void printIncidents() {
+    Score whole = between(hour.begin(), hour.end());
+    System.out.printf(
+        Locale.ROOT,
+        "%n%s%n  requests       %d, %d lost after their retries%n  incidents      %d%n",
+        name(),
+        whole.sent(),
+        whole.bad(),
+        Score.incidents(IntStream.rangeClosed(1, hour.minutes()).mapToObj(this::minute).toList()));
+    System.out.printf(
+        Locale.ROOT,
+        "  count          first %d, lowest %d, last %d%n  replicas       %.0f minutes%n  last reason    %s%n",
+        job.file().count(),
+        orders.headMap(hour.end()).values().stream()
+            .mapToInt(Job.Order::to)
+            .reduce(job.file().count(), Math::min),
+        countAt(hour.end()),
+        whole.replicaSeconds() / 60,
+        reason());
+  }
+
+  /** Returns the reason of the optimizer's newest plan for a job behind Traefik. */
+  String reason() {
+    try {
+      return NomadStand.ask(optimizer, "/applications/-/" + name() + "@nomad")
+          .path("reason")
+          .asText();
+    } catch (UncheckedIOException e) {
+      return "the optimizer did not respond: " + e.getCause();
+    }
+  }
+
   private void printPhase(Hour.Phase phase) {
     Instant from = hour.startOf(phase);
     Instant to = hour.endOf(phase);

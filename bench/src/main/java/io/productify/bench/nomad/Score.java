@@ -13,6 +13,8 @@ import java.util.List;
  */
 record Score(long sent, long good, double replicaSeconds) {
 
+  private static final int MINUTES_BETWEEN_INCIDENTS = 10;
+
   static Score between(List<Answer> answers, List<Life> lives, Instant from, Instant to) {
     List<Answer> due = answers.stream().filter(answer -> answer.isBetween(from, to)).toList();
     return new Score(
@@ -32,10 +34,25 @@ record Score(long sent, long good, double replicaSeconds) {
     int longest = 0;
     int current = 0;
     for (Score minute : minutes) {
-      current = minute.bad() > 1 && 100 * minute.bad() > minute.sent() ? current + 1 : 0;
+      current = minute.isHarm() ? current + 1 : 0;
       longest = Math.max(longest, current);
     }
     return longest;
+  }
+
+  /** Counts the runs of such minutes. Those with fewer than ten good ones between them are one. */
+  static int incidents(List<Score> minutes) {
+    int incidents = 0;
+    int good = MINUTES_BETWEEN_INCIDENTS;
+    for (Score minute : minutes) {
+      incidents += minute.isHarm() && good >= MINUTES_BETWEEN_INCIDENTS ? 1 : 0;
+      good = minute.isHarm() ? 0 : good + 1;
+    }
+    return incidents;
+  }
+
+  private boolean isHarm() {
+    return bad() > 1 && 100 * bad() > sent;
   }
 
   double goodPercent() {

@@ -39,11 +39,11 @@ public final class ServersBench {
   private static final int MINUTES_PER_DEPLOY = 2;
 
   /** Pace and cooldown are the defaults of the shipped agent. */
-  private static final Policies POLICIES =
+  static final Policies POLICIES =
       new Policies(1, 30, Duration.ofSeconds(10), Duration.ofSeconds(10));
 
   /** Requests flow for so long before the policies begin, so that the first rate is a whole one. */
-  private static final Duration LEAD = Duration.ofMinutes(1);
+  static final Duration LEAD = Duration.ofMinutes(1);
 
   private final Scene scene;
   private final NomadStand stand;

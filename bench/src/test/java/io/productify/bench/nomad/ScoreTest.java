@@ -6,6 +6,8 @@ import io.productify.e2e.stand.Answer;
 import io.productify.e2e.stand.Job.Life;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +42,15 @@ class ScoreTest {
 
     assertThat(Score.longestHarm(List.of(harm, onePercent, harm, harm, oneRequest, harm)))
         .isEqualTo(2);
+  }
+
+  @Test
+  void tenGoodMinutesEndAnIncident() {
+    List<Score> minutes = new ArrayList<>(Collections.nCopies(30, new Score(1000, 990, 0)));
+    assertThat(Score.incidents(minutes)).isZero();
+
+    List.of(0, 1, 11, 22).forEach(minute -> minutes.set(minute, new Score(1000, 989, 0)));
+    assertThat(Score.incidents(minutes)).isEqualTo(2);
   }
 
   @Test

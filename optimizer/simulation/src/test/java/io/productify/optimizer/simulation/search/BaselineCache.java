@@ -1,6 +1,7 @@
 package io.productify.optimizer.simulation.search;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.optimizer.view.baseline.PodAutoscaler;
 import java.io.IOException;
@@ -14,8 +15,8 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
- * Keeps the {@link Baselines} of each seed in a file, because they take longer than the optimizer's
- * own run.
+ * Keeps the {@link Baselines} or the {@link TrueLimit} of each seed in a file, because they take
+ * longer than the optimizer's own run.
  *
  * @param version files of another version are replaced
  */
@@ -23,7 +24,7 @@ record BaselineCache(Path folder, long version) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private record Entry(long version, Baselines baselines) {}
+  private record Entry<T>(long version, T result) {}
 
   /** Returns a cache that lasts until the simulation, the search or the HPA has other code. */
   static BaselineCache in(Path folder) {
@@ -44,27 +45,36 @@ record BaselineCache(Path folder, long version) {
   }
 
   Baselines of(long seed, Supplier<Baselines> play) {
+    return kept(seed, Baselines.class, play);
+  }
+
+  TrueLimit limit(long seed, Supplier<TrueLimit> play) {
+    return kept(seed, TrueLimit.class, play);
+  }
+
+  private <T> T kept(long seed, Class<T> type, Supplier<T> play) {
     Path file = folder.resolve("seed-" + seed + ".json");
     try {
-      Optional<Baselines> kept = read(file);
+      Optional<T> kept = read(file, type);
       if (kept.isPresent()) {
         return kept.get();
       }
-      Baselines played = play.get();
+      T played = play.get();
       Files.createDirectories(folder);
-      Files.writeString(file, JSON.writeValueAsString(new Entry(version, played)));
+      Files.writeString(file, JSON.writeValueAsString(new Entry<>(version, played)));
       return played;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private Optional<Baselines> read(Path file) throws IOException {
+  private <T> Optional<T> read(Path file, Class<T> type) throws IOException {
+    JavaType entryType = JSON.getTypeFactory().constructParametricType(Entry.class, type);
     try {
       return Files.exists(file)
-          ? Optional.of(JSON.readValue(Files.readString(file), Entry.class))
+          ? Optional.of(JSON.<Entry<T>>readValue(Files.readString(file), entryType))
               .filter(entry -> entry.version == version)
-              .map(Entry::baselines)
+              .map(Entry::result)
           : Optional.empty();
     } catch (JsonProcessingException ofOtherCodeOrCutOff) {
       return Optional.empty();

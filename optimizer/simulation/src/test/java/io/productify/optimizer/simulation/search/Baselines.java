@@ -15,22 +15,36 @@ import java.util.OptionalInt;
  */
 record Baselines(boolean hopeless, double neededUtilization, List<Score> hpas) {
 
-  static final List<Double> HPA_TARGETS = List.of(0.7, 0.5);
+  /** That of the HPA which scales during the history. */
+  static final double EARLIER_TARGET = 0.5;
+
+  static final List<Double> HPA_TARGETS = List.of(0.7, EARLIER_TARGET);
 
   static Baselines of(World world, Played atMax) {
     TrueNeed need = TrueNeed.of(world);
+    Played earlier = underAnHpa(world, EARLIER_TARGET);
+    Judge.References references =
+        new Judge.References(() -> need, () -> Judge.settledReplicas(world, earlier, atMax));
     return new Baselines(
         isHopeless(world),
         need.utilization(),
         HPA_TARGETS.stream()
-            .map(
-                target ->
-                    Played.under(AssistedHpa.alone(target), world.scenario(), world.seconds()))
-            .map(run -> new Judge(world, run, atMax, () -> need))
+            .map(target -> target == EARLIER_TARGET ? earlier : underAnHpa(world, target))
+            .map(run -> new Judge(world, run, atMax, references))
             // An HPA reports no share of good requests.
             .map(
                 judge -> Score.of(judge, EnumSet.complementOf(EnumSet.of(Property.NO_HIDDEN_HARM))))
             .toList());
+  }
+
+  static Played underAnHpa(World world, double target) {
+    return Played.under(AssistedHpa.alone(target), world.scenario(), world.seconds());
+  }
+
+  Judge.References references(World world) {
+    return new Judge.References(
+        () -> new TrueNeed(world, neededUtilization),
+        () -> hpas.get(HPA_TARGETS.indexOf(EARLIER_TARGET)).settled().replicas());
   }
 
   /**

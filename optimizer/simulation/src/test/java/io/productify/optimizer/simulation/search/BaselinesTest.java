@@ -1,6 +1,7 @@
 package io.productify.optimizer.simulation.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.fault.Event;
@@ -77,13 +78,40 @@ class BaselinesTest {
   }
 
   @Test
+  void aHarmOfItsOwnIsCountedUnlessTheLimitWasTooHigh() {
+    Score harms = score(Map.of(Property.NO_HARM_OF_ITS_OWN, "lost"));
+    Baselines baselines = new Baselines(false, 0.8, List.of(HOLDS, HOLDS));
+    List<Finding> findings =
+        List.of(
+            new Finding(World.of(1), harms, baselines),
+            new Finding(World.of(2), harms, baselines),
+            new Finding(World.of(3), WASTES, baselines));
+
+    assertThat(new Summary(findings, seed -> seed == 2).text())
+        .contains("a limit that is too high: [2]", "harm of its own without such a limit: 1 [1]");
+  }
+
+  @Test
+  void aShortQueueOrUnevenReplicasLowerTheTrueLimit() {
+    TrueLimit even = TrueLimit.of(world(new ServiceProfile()));
+    TrueLimit uneven = TrueLimit.of(world(new ServiceProfile().busyZone(2)));
+    TrueLimit shortQueue = TrueLimit.of(world(new ServiceProfile().queue(1)));
+
+    assertThat(even.utilization()).isBetween(0.8, 0.9);
+    assertThat(even.requestsPerSecond()).isCloseTo(4 * even.utilization(), within(1e-9));
+    assertThat(uneven.utilization()).isLessThan(0.7);
+    assertThat(TrueLimit.of(world(new ServiceProfile().uneven(0.2))).utilization()).isLessThan(0.8);
+    assertThat(shortQueue.utilization()).isLessThan(0.7);
+  }
+
+  @Test
   void aHopelessSeedIsListedAndCountsForNoAutoscaler() {
     List<Finding> findings =
         List.of(
             new Finding(World.of(1), WASTES, new Baselines(false, 0.8, List.of(HOLDS, WASTES))),
             new Finding(World.of(2), WASTES, new Baselines(true, 0, List.of(WASTES, WASTES))));
 
-    assertThat(new Summary(findings).text())
+    assertThat(new Summary(findings, seed -> false).text())
         .containsPattern("of 1 seeds +optimizer +HPA at 70 % +HPA at 50 %")
         .containsPattern("failing +1 +0 +1")
         .containsPattern("settled, over the need +1.20")

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Judges the worlds of some seeds on all cores, and reduces those that fail. */
@@ -31,8 +32,41 @@ final class HarmSearch {
     }
   }
 
+  /**
+   * Searches without Maven and without the known result, in the folder of the module.
+   *
+   * @param arguments the kind of worlds, the first seed, and the number of seeds
+   */
+  public static void main(String[] arguments) {
+    of(arguments[0], Long.parseLong(arguments[1]), Integer.parseInt(arguments[2]));
+  }
+
+  /** Judges some seeds of a kind of worlds, and prints their summary. */
+  static List<Finding> of(String kind, long first, int seeds) {
+    List<Finding> findings =
+        of(
+            LongStream.range(first, first + seeds).mapToObj(seed -> world(kind, seed)),
+            Path.of("target/search", kind));
+    Summary summary =
+        new Summary(findings, seed -> kind.equals("requests") && RequestWorlds.statesTooMuch(seed));
+    System.out.println(kind + System.lineSeparator() + summary.text());
+    return findings;
+  }
+
+  private static World world(String kind, long seed) {
+    return switch (kind) {
+      case "requests" -> RequestWorlds.of(seed);
+      case "queues" -> NoisyWorlds.of(QueueWorlds.of(seed));
+      case "cpu" -> NoisyWorlds.of(CpuWorlds.of(seed));
+      case "healthy" -> NoisyWorlds.healthy(seed);
+      default ->
+          throw new IllegalArgumentException(
+              "the kind must be requests, queues, cpu or healthy, was " + kind);
+    };
+  }
+
   /** Also writes the changes and losses of each seed that fails into a folder. */
-  static List<Finding> of(Stream<World> worlds, Path folder) {
+  private static List<Finding> of(Stream<World> worlds, Path folder) {
     BaselineCache cache = BaselineCache.in(folder.resolve("baselines"));
     // Worlds differ much in their cost, so each core takes the next one when it is free.
     ExecutorService cores =
@@ -57,7 +91,7 @@ final class HarmSearch {
             world,
             Played.of(world.scenario(), world.seconds()),
             atMax,
-            () -> new TrueNeed(world, baselines.neededUtilization()));
+            baselines.references(world));
     Score score = Score.of(judge, EnumSet.allOf(Property.class));
     if (!score.holds()) {
       keep(timelines, world, describe(world, score), judge);

@@ -7,10 +7,8 @@ import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.search.HarmSearch.Finding;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,37 +19,33 @@ class HarmSearchTest {
   @Test
   @Tag("slow")
   void clientsNeverSufferForLongAndNeverUnreported() {
-    search("requests", 12, RequestWorlds::of);
+    search("requests", 12);
   }
 
   @Test
   @Tag("slow")
   void itemsAreNeverLateForLongAndNeverUnreported() {
-    search("queues", 6, seed -> NoisyWorlds.of(QueueWorlds.of(seed)));
+    search("queues", 6);
   }
 
   @Test
   @Tag("slow")
   void withCpuClientsNeverSufferForLongAndNeverUnreported() {
-    search("cpu", 6, seed -> NoisyWorlds.of(CpuWorlds.of(seed)));
+    search("cpu", 6);
   }
 
   @Test
   @Tag("slow")
   void healthyServicesNeverSufferForLong() {
-    assertThat(search("healthy", 1, NoisyWorlds::healthy))
+    assertThat(search("healthy", 1))
         .allMatch(
             finding -> finding.score().longestHarmSeconds() < HarmSearch.LONGEST_HARM_SECONDS);
   }
 
-  private static List<Finding> search(String kind, int usualSeeds, LongFunction<World> worlds) {
+  private static List<Finding> search(String kind, int usualSeeds) {
     long first = Long.getLong("simulation.seed", 1);
     int seeds = Integer.getInteger("simulation.seeds", usualSeeds);
-    List<Finding> findings =
-        HarmSearch.of(
-            LongStream.range(first, first + seeds).mapToObj(worlds),
-            Path.of("target/search", kind));
-    System.out.println(kind + System.lineSeparator() + new Summary(findings).text());
+    List<Finding> findings = HarmSearch.of(kind, first, seeds);
     List<Finding> failed = findings.stream().filter(Finding::fails).toList();
     List<Long> failedSeeds = failed.stream().map(finding -> finding.world().seed()).toList();
     if (seeds == 1) {
@@ -85,6 +79,20 @@ class HarmSearchTest {
     assertThat(LongStream.range(0, 200).mapToObj(RequestWorlds::of))
         .allMatch(
             world -> world.events().size() >= 4 && world.lastEventSecond() + 4200 <= World.SECONDS);
+  }
+
+  @Test
+  void halfOfTheServicesStateALimitAndOneInFiveOfThoseTooMuch() {
+    List<Double> multiples =
+        LongStream.range(0, 10_000)
+            .mapToObj(RequestWorlds::statedMultiple)
+            .flatMap(multiple -> multiple.stream().boxed())
+            .toList();
+
+    assertThat(multiples).hasSizeBetween(4850, 5150);
+    assertThat(multiples.stream().filter(multiple -> multiple != 1))
+        .hasSizeBetween(900, 1100)
+        .allMatch(multiple -> multiple >= 1.5 && multiple <= 2.5);
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.productify.optimizer.simulation.search.Played.Moment;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongToIntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -35,23 +36,42 @@ final class Judge {
 
   private final Harms harms;
 
-  /** Finding it takes several runs, so it is only asked for when waste is judged. */
-  private final Supplier<TrueNeed> need;
+  private final References references;
+
+  /**
+   * The counts that waste is judged against. They take further runs, so they are only asked for
+   * then.
+   *
+   * @param earlierReplicas the settled mean of the HPA that ran before
+   */
+  record References(Supplier<TrueNeed> need, DoubleSupplier earlierReplicas) {}
 
   Judge(World world) {
     this(world, Played.of(world.scenario(), world.seconds()));
   }
 
   Judge(World world, Played run) {
-    this(world, run, Played.atMax(world, run.seconds()), () -> TrueNeed.of(world));
+    this(world, run, Played.atMax(world, run.seconds()));
   }
 
-  Judge(World world, Played run, Played atMax, Supplier<TrueNeed> need) {
+  private Judge(World world, Played run, Played atMax) {
+    this(
+        world,
+        run,
+        atMax,
+        new References(
+            () -> TrueNeed.of(world),
+            () ->
+                settledReplicas(
+                    world, Baselines.underAnHpa(world, Baselines.EARLIER_TARGET), atMax)));
+  }
+
+  Judge(World world, Played run, Played atMax, References references) {
     this.world = world;
     this.run = run;
     this.atMax = atMax;
     this.harms = new Harms(world, run, atMax, world.scenario().latencySeconds());
-    this.need = need;
+    this.references = references;
   }
 
   /** Returns the way in which a property is violated; empty if it holds. */
@@ -196,7 +216,7 @@ final class Judge {
   }
 
   /** Returns the last second in which the most workers of a queue were behind; else 0. */
-  private long lastBacklogAtMax() {
+  private static long lastBacklogAtMax(World world, Played atMax) {
     return atMax.moments().stream()
         .filter(moment -> world.queue().isPresent() && moment.lost() > 0)
         .mapToLong(Moment::second)
@@ -234,25 +254,42 @@ final class Judge {
    */
   record Settled(double hours, double replicas, double needed) {}
 
+  private static List<Moment> settledMoments(World world, Played run, Played atMax) {
+    long caughtUp = lastBacklogAtMax(world, atMax) + HOUR_SECONDS;
+    return run.moments().stream()
+        .filter(each -> each.second() >= caughtUp && world.isSettled(each.second(), HOUR_SECONDS))
+        .toList();
+  }
+
+  static double settledReplicas(World world, Played run, Played atMax) {
+    return Played.mean(settledMoments(world, run, atMax), each -> each.step().desired());
+  }
+
   Settled settled() {
-    long caughtUp = lastBacklogAtMax() + HOUR_SECONDS;
-    List<Moment> settled =
-        run.moments().stream()
-            .filter(
-                each -> each.second() >= caughtUp && world.isSettled(each.second(), HOUR_SECONDS))
-            .toList();
-    LongToIntFunction needed = need.get().counts();
+    List<Moment> settled = settledMoments(world, run, atMax);
+    LongToIntFunction needed = references.need.get().counts();
     return new Settled(
         settled.stream().mapToDouble(each -> each.step().seconds()).sum() / HOUR_SECONDS,
         Played.mean(settled, each -> each.step().desired()),
         Played.mean(settled, each -> needed.applyAsInt(each.second())));
   }
 
+  /**
+   * Without a limit, a replica is only known to bear what it got before. Such a service may
+   * therefore also run about as many as the earlier HPA.
+   */
   private Optional<String> waste() {
     Settled settled = settled();
-    return Optional.of(
-            "%.1f replicas in the mean, for a need of %.1f"
-                .formatted(settled.replicas, settled.needed))
-        .filter(any -> settled.replicas > 1.3 * settled.needed + 1);
+    if (settled.replicas <= 1.3 * settled.needed + 1) {
+      return Optional.empty();
+    }
+    String waste =
+        "%.1f replicas in the mean, for a need of %.1f".formatted(settled.replicas, settled.needed);
+    if (world.queue().isPresent() || world.scenario().statesALimit()) {
+      return Optional.of(waste);
+    }
+    double earlier = references.earlierReplicas.getAsDouble();
+    return Optional.of("%s, where the earlier HPA runs %.1f".formatted(waste, earlier))
+        .filter(any -> settled.replicas > 1.1 * earlier + 1);
   }
 }

@@ -2,6 +2,7 @@ package io.productify.optimizer.simulation.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Timeline;
 import io.productify.optimizer.simulation.fault.Fault;
@@ -76,8 +77,20 @@ class JudgeTest {
   }
 
   @Test
-  void twiceTheNeedIsWasteAlsoWithoutEvents() {
-    assertThat(judge(40, second -> 6).violation(Property.NO_LASTING_WASTE)).isPresent();
+  void twiceTheNeedIsWasteWithAStatedLimit() {
+    World stated =
+        world(40).changed(scenario -> scenario.policy(Parameter.CONCURRENCY_PER_REPLICA, 4));
+    Played run = Played.on(second -> 6, stated.scenario(), World.SECONDS);
+
+    assertThat(new Judge(stated, run).violation(Property.NO_LASTING_WASTE)).isPresent();
+  }
+
+  /** An HPA at 50 % runs five or six replicas. */
+  @ParameterizedTest
+  @CsvSource({"6, false", "9, true"})
+  void withoutALimitOnlyMoreThanTheEarlierHpaIsWaste(int replicas, boolean fails) {
+    assertThat(judge(40, second -> replicas).violation(Property.NO_LASTING_WASTE).isPresent())
+        .isEqualTo(fails);
   }
 
   /** Without a queue, four replicas refuse some attempts, and hardly any request five times. */

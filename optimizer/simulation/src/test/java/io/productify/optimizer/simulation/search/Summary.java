@@ -5,6 +5,7 @@ import io.productify.optimizer.simulation.search.Judge.Property;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -12,8 +13,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.StatUtils;
 
-/** Prints the optimizer beside the HPAs. Seeds that no count can rescue are only listed. */
-record Summary(List<Finding> findings) {
+/**
+ * Prints the optimizer beside the HPAs. Seeds that no count can rescue are only listed.
+ *
+ * @param statesTooMuch tells whether the limit of a seed is too high
+ */
+record Summary(List<Finding> findings, LongPredicate statesTooMuch) {
 
   String text() {
     List<Finding> judged = findings.stream().filter(each -> !each.baselines().hopeless()).toList();
@@ -29,14 +34,24 @@ record Summary(List<Finding> findings) {
             Stream.of("optimizer"),
             Baselines.HPA_TARGETS.stream()
                 .map(target -> "HPA at " + Math.round(100 * target) + " %"));
+    List<Long> ownHarms = seeds(this::isTheOptimizersFault);
     return Stream.of(
             Stream.of(line("of " + judged.size() + " seeds", names)),
             rows().map(row -> line(row.label, columns.stream().map(row.cell))),
             Stream.of(
                 "no count can rescue: " + seeds(each -> each.baselines().hopeless()),
-                "failing seeds: " + seeds(Finding::fails)))
+                "failing seeds: " + seeds(Finding::fails),
+                "a limit that is too high: "
+                    + seeds(each -> statesTooMuch.test(each.world().seed())),
+                "harm of its own without such a limit: %d %s".formatted(ownHarms.size(), ownHarms)))
         .flatMap(Function.identity())
         .collect(Collectors.joining(System.lineSeparator()));
+  }
+
+  private boolean isTheOptimizersFault(Finding finding) {
+    return finding.fails()
+        && finding.score().violations().containsKey(Property.NO_HARM_OF_ITS_OWN)
+        && !statesTooMuch.test(finding.world().seed());
   }
 
   private record Row(String label, Function<List<Score>, String> cell) {}

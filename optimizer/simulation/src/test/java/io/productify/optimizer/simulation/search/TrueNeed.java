@@ -68,7 +68,7 @@ record TrueNeed(World world, double utilization) {
         .reduce(profile.throughput(), (rate, share) -> rate * share);
   }
 
-  private static boolean keepsThePromise(Harms harms) {
+  static boolean keepsThePromise(Harms harms) {
     Played run = harms.run();
     return run.minutes().mapToDouble(harms::avoidable).sum()
             <= harms.world().allowedShare() * Played.sent(run.moments())
