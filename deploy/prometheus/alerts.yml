@@ -206,6 +206,17 @@ groups:
           summary: '{{ $value | humanizePercentage }} of the load of {{ $labels.app }} was not served in the last 6 hours: its error budget burns 6 times too fast'
           runbook: docs/how-to/runbook.md#productifyerrorbudgetslowburn
 
+      - alert: ProductifyScaleDownTestLostRequests
+        expr: |
+          sum by (group, app) (rate(pfy_scale_down_test_lost_requests_total[1h]))
+            / sum by (group, app) (rate(pfy_load_requests_total[1h]))
+            > 1 - max by (group, app) (pfy_service_level_ratio)
+        labels:
+          severity: ticket
+        annotations:
+          summary: '{{ $value | humanizePercentage }} of the requests of {{ $labels.app }} in the last hour were lost after a scale-down test: its stated limit is too high'
+          runbook: docs/how-to/runbook.md#productifyscaledowntestlostrequests
+
       - alert: ProductifyReplicaCapacityLost
         expr: min by (group, app) (pfy_optimizer_capacity_kept_ratio) < 0.8
         for: 30m

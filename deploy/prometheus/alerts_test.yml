@@ -349,6 +349,37 @@ tests:
         alertname: ProductifyErrorBudgetFastBurn
         exp_alerts: []
 
+  # The error budget of an hour is 60 requests.
+  - name: a scale-down test that loses more than the error budget of an hour is a ticket for that hour
+    interval: 1m
+    input_series:
+      - series: 'pfy_service_level_ratio{app="shop", group="web", instance="a:8080"}'
+        values: '0.999x130'
+      - series: 'pfy_load_requests_total{app="shop", group="web", instance="a:8080"}'
+        values: '0+1000x130'
+      - series: 'pfy_scale_down_test_lost_requests_total{app="shop", group="web", instance="a:8080"}'
+        values: '0x60 600x70'
+      - series: 'pfy_service_level_ratio{app="fine", group="web", instance="a:8080"}'
+        values: '0.999x130'
+      - series: 'pfy_load_requests_total{app="fine", group="web", instance="a:8080"}'
+        values: '0+1000x130'
+      - series: 'pfy_scale_down_test_lost_requests_total{app="fine", group="web", instance="a:8080"}'
+        values: '0x60 50x70'
+    alert_rule_test:
+      - eval_time: 59m
+        alertname: ProductifyScaleDownTestLostRequests
+        exp_alerts: []
+      - eval_time: 65m
+        alertname: ProductifyScaleDownTestLostRequests
+        exp_alerts:
+          - exp_labels: {severity: ticket, app: shop, group: web}
+            exp_annotations:
+              summary: '1% of the requests of shop in the last hour were lost after a scale-down test: its stated limit is too high'
+              runbook: docs/how-to/runbook.md#productifyscaledowntestlostrequests
+      - eval_time: 125m
+        alertname: ProductifyScaleDownTestLostRequests
+        exp_alerts: []
+
   - name: a lasting loss of a fifth of the capacity is a ticket
     interval: 1m
     input_series:

@@ -51,6 +51,9 @@ scaling "shop-web" {
         # less than two days of load in Prometheus, the optimizer runs more of them than it may need.
         service_level = 99.9
 
+        # What one replica serves well, as a load test has shown. The guard below has the same number.
+        requests_per_second_per_replica = 100
+
         # The same limits as above.
         min = 1
         max = 20

@@ -43,6 +43,8 @@ job "shop" {
             max             = 20
             cache_size      = 60
             service_level   = 99.9
+
+            requests_per_second_per_replica = 100
           }
         }
 

@@ -32,10 +32,14 @@ job "cart" {
             # SOURCE:NAME. `optimizer doctor` lists the loads in your Prometheus.
             load = "traefik:cart@nomad"
 
-            # The share of good requests, in percent. What a replica serves is learned.
+            # The share of good requests, in percent.
             service_level = 99.9
 
-            # The two lines above are enough; the rest is optional.
+            # The limit of a replica: this server works on eight requests at once. Replace it with yours.
+            # Without a limit, a replica gets no more than replicas have already served well.
+            concurrency_per_replica = 8
+
+            # The three lines above are enough; the rest is optional.
 
             # A short dip of the load removes no replica: it would take a deployment and a start to return.
             scale_down_stabilization = "1m"

@@ -159,6 +159,7 @@ final class Stand implements AutoCloseable {
             .setText("cooldown_on_scale_up", "5s")
             .set("service_level", workload.applications().indexOf(app) % 5 == 0 ? "99.9" : "0")
             .set("cache_size", Integer.toString(PLAN_SECONDS))
+            .replace("requests_per_second_per_replica = 100", "")
             .replace("[1m]", "[" + 3 * STEP_SECONDS + "s]")
             .replace("\"web\"", '"' + app.group().group() + '"')
             .replace("shop", app.name());

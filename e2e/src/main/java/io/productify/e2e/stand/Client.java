@@ -21,23 +21,31 @@ public final class Client implements AutoCloseable {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   private final Supplier<String> addresses;
-  private final Duration timeout;
+  private final Patience patience;
   private final Queue<CompletableFuture<Answer>> sent = new ConcurrentLinkedQueue<>();
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
-  private Client(Supplier<String> addresses, Duration timeout) {
+  /**
+   * How long a client tries.
+   *
+   * @param timeout of each attempt
+   * @param retries how often a request that was not served is sent again at once
+   */
+  public record Patience(Duration timeout, int retries) {}
+
+  private Client(Supplier<String> addresses, Patience patience) {
     this.addresses = addresses;
-    this.timeout = timeout;
+    this.patience = patience;
   }
 
   /** Starts to send a request at each of these times, which ascend. */
   public static Client start(String address, Iterator<Instant> arrivals) {
-    return start(address, arrivals, TIMEOUT, () -> "");
+    return start(address, arrivals, new Patience(TIMEOUT, 0), () -> "");
   }
 
   static Client start(
-      String address, Iterator<Instant> arrivals, Duration timeout, Supplier<String> queries) {
-    Client client = new Client(() -> address + queries.get(), timeout);
+      String address, Iterator<Instant> arrivals, Patience patience, Supplier<String> queries) {
+    Client client = new Client(() -> address + queries.get(), patience);
     Thread thread = new Thread(() -> client.send(arrivals), "client of " + address);
     thread.setDaemon(true);
     thread.start();
@@ -49,19 +57,28 @@ public final class Client implements AutoCloseable {
       while (arrivals.hasNext() && !ended.isDone()) {
         Instant due = arrivals.next();
         HttpRequest request =
-            HttpRequest.newBuilder(URI.create(addresses.get())).timeout(timeout).build();
+            HttpRequest.newBuilder(URI.create(addresses.get())).timeout(patience.timeout).build();
         while (Instant.now().isBefore(due)) {
           LockSupport.parkNanos(Duration.between(Instant.now(), due).toNanos());
         }
         sent.add(
-            HTTP.sendAsync(request, BodyHandlers.discarding())
-                .handle((answer, failure) -> failure == null ? answer.statusCode() : 0)
+            lastStatus(request, patience.retries)
                 .thenApply(
                     status -> new Answer(due, status, Duration.between(due, Instant.now()))));
       }
     } finally {
       close();
     }
+  }
+
+  private static CompletableFuture<Integer> lastStatus(HttpRequest request, int retries) {
+    return HTTP.sendAsync(request, BodyHandlers.discarding())
+        .handle((answer, failure) -> failure == null ? answer.statusCode() : 0)
+        .thenCompose(
+            status ->
+                status / 100 == 2 || retries == 0
+                    ? CompletableFuture.completedFuture(status)
+                    : lastStatus(request, retries - 1));
   }
 
   /** Returns the answers in the order of the requests, up to the first one that is still open. */

@@ -222,7 +222,13 @@ public final class NomadStand {
   /** Starts such a client whose requests differ: each has the next query, such as {@code ?a=1}. */
   public Client client(
       Job job, Iterator<Instant> arrivals, Duration timeout, Supplier<String> queries) {
-    return scene.own(Client.start(traefik.addressOf(job.file()), arrivals, timeout, queries));
+    return client(job, arrivals, new Client.Patience(timeout, 0), queries);
+  }
+
+  /** Starts such a client that may retry. The answer to a request is that of its last attempt. */
+  public Client client(
+      Job job, Iterator<Instant> arrivals, Client.Patience patience, Supplier<String> queries) {
+    return scene.own(Client.start(traefik.addressOf(job.file()), arrivals, patience, queries));
   }
 
   /** Returns the rows of {@code GET /applications}. */

@@ -116,6 +116,7 @@ final class Stage implements AutoCloseable {
     return policy("predictive.hcl", "shop", group)
         .setText("cooldown_on_scale_up", "2s")
         .set("service_level", "0")
+        .replace("requests_per_second_per_replica = 100", "")
         .replace("[1m]", "[4s]");
   }
 

@@ -45,7 +45,7 @@ export function show(newest) {
   render('why', html`<h2>${words.question(summary)}</h2>
     ${words.hasForecast(summary) && summary.requests_per_second_per_replica ? html`<dl>${words.why(page).map(figure)}</dl>` : ''}
     <section id="reason" class="quiet"><h3>The newest decision</h3>${words.details(page.reason_details)}</section>`);
-  render('capacity', replicaCard(page));
+  render('capacity', page.advice ? html`${replicaCard(page)}${capacity.advice(page.advice)}` : replicaCard(page));
   render('budget', html`<h2>Error budget</h2>${budget(page)}`);
   render('compared', html`<h2>Is it worth it?</h2>${page.queue ? queue.compared : page.model ? model.compared : compared(page)}`);
   render('accuracy', html`<h2>How good are the forecasts?</h2>${accuracy()}`);
@@ -73,7 +73,7 @@ function replicaCard(shown) {
     return cpu.card(shown.cpu);
   }
   if (shown.summary.service_level?.counted_inside && !shown.capacity?.probed) {
-    return capacity.withoutProbes(shown.capacity);
+    return capacity.countedInside(shown.capacity);
   }
   return shown.queue ? queue.card(shown) : capacity.card(shown.capacity, shown.summary.service_level?.promised, shown.timed);
 }

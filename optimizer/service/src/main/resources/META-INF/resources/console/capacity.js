@@ -15,7 +15,7 @@ const BASIS = {
   typed: 'Configured. No lower rate has overloaded a replica, and no higher one is tried.',
   measured: 'Measured. It follows from the utilization of the resource that fills first.',
   guess: 'A guess that keeps the present count, until replicas have served well for two minutes.',
-  lower_bound: 'Learned. The knee is not found yet. Where the plan sets the count, scale-down tests try fewer replicas in small steps.',
+  lower_bound: 'Learned from what replicas have served well. They may serve more, but scale-down tests only approach a limit that the policy states.',
   limit: 'Learned. At higher rates requests have waited or failed.',
 };
 
@@ -94,14 +94,22 @@ export function card(capacity, promised, timed) {
  * The card of a load that is counted inside the replicas, where no overload shows.
  * @param {Capacity | undefined} capacity
  */
-export function withoutProbes(capacity) {
+export function countedInside(capacity) {
   if (!capacity) {
     return '';
   }
   return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}</p>
     ${utilization(capacity)}
     <p>${capacity.basis === 'measured' ? BASIS.measured : capacity.basis === 'typed' ? 'Configured.' : 'This is estimated from its history or a configured capacity, with room to spare.'}
-      The requests are counted inside the replicas, where no overload shows, so there are no scale-down tests.</p>
-    <p>To save more, set <code>concurrency_per_replica</code>, or use the load of a proxy in front of them: <code>optimizer doctor</code> names it.
+      The requests are counted inside the replicas, where no overload shows.</p>
+    <p>The load of a proxy in front of them would show one: <code>optimizer doctor</code> names it.
       If the server takes every request at once, set <code>sees_overload = true</code>.</p>`;
+}
+
+/**
+ * What a limit would save, in the words of the reason.
+ * @param {string} sentence
+ */
+export function advice(sentence) {
+  return html`<p id="advice"><strong>The policy states no limit:</strong> ${sentence}.</p>`;
 }

@@ -145,7 +145,7 @@ export const INSIDE = 'counted inside the replicas';
 export const LOOKS_FULL = `The replicas look full. Requests are ${INSIDE}, so those that wait or are dropped do not show.`;
 
 /** The served share, and whether it is measured. */
-export function served({ served: share, measured, lost, latency, counted_inside: inside }) {
+export function served({ served: share, measured, lost, lost_after_scale_down_tests: tested, latency, counted_inside: inside }) {
   if (!measured) {
     return `${level(share)} ${unit === 'cpu' ? 'of the work below the ceiling' : 'served'} (estimated)`;
   }
@@ -153,7 +153,8 @@ export function served({ served: share, measured, lost, latency, counted_inside:
     return `${level(share)} in time, ${percent(lost / 100)} late for lack of workers`;
   }
   const timely = latency ? `, ${level(latency.kept)} within ${number(latency.ms)} ms` : '';
-  return `${level(share)} good${timely}, ${inside ? INSIDE : `${percent(lost / 100)} lost for lack of replicas`}`;
+  const own = tested ? ` (${percent(tested / 100)} ${inside ? 'lost ' : ''}after the optimizer's own scale-down tests)` : '';
+  return `${level(share)} good${timely}, ${inside ? INSIDE : `${percent(lost / 100)} lost for lack of replicas`}${own}`;
 }
 
 /** The time that a served share is known for. */
@@ -207,6 +208,9 @@ function action({ summary, observing, short_reason: brief }, week) {
   const promise = summary.service_level;
   if (brokenLastWeek(promise, week)) {
     return ['Look at the last week', 'Failed requests at its peaks mean too few replicas.', 'warn'];
+  }
+  if (promise?.error_budget_left < 0 && 2 * promise.lost_after_scale_down_tests >= promise.lost) {
+    return ['Check the stated limit', 'A scale-down test towards it lost requests, so a replica serves less than the policy says.', 'warn'];
   }
   if (promise?.error_budget_left < 0) {
     return promise.measured && promise.served + promise.lost < promise.promised

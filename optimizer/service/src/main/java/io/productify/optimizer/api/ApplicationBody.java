@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * @param startupSeconds time from starting a replica until it serves; null if every request failed
  * @param startupLearned whether that time was learned
  * @param capacity missing unless it is learned
+ * @param advice the line that states a limit, its likely saving, and what must be true for it;
+ *     missing if the policy has one, or if none would save replicas
  * @param queue missing unless the load is a queue
  * @param cpu missing unless the load is CPU
  * @param model missing unless the load is that of model servers, whose capacity is measured
@@ -72,6 +74,7 @@ public record ApplicationBody(
     @Nullable Integer startupSeconds,
     boolean startupLearned,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CapacityBody capacity,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String advice,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable BacklogBody queue,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable CpuBody cpu,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ModelServersBody model,
@@ -191,6 +194,7 @@ public record ApplicationBody(
         view.map(ApplicationView::startupSeconds).orElse(null),
         view.filter(ApplicationView::startupLearned).isPresent(),
         view.flatMap(ApplicationView::capacity).map(CapacityBody::of).orElse(null),
+        view.flatMap(told -> told.counting().advice()).orElse(null),
         view.flatMap(told -> told.counting().queue()).map(BacklogBody::of).orElse(null),
         view.flatMap(told -> told.counting().cpu()).map(CpuBody::of).orElse(null),
         view.flatMap(told -> told.counting().model()).map(ModelServersBody::of).orElse(null),

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param basis typed: no harm up to the typed capacity; measured: the utilization of a resource
  *     allows no more; guess: no replica has served well yet; lower_bound: no harm yet; limit:
  *     higher rates did harm
- * @param probed whether an overload would show, so that probes may try fewer replicas
+ * @param probed whether an overload would show, so that scale-down tests may approach a stated
+ *     limit
  * @param resource the one that sets the capacity, or else would fill first; missing if none with a
  *     known limit is measured
  * @param drop its last large fall; missing if there was none for a day

@@ -51,6 +51,9 @@ final class Day {
   /** Requests per second of a saturated replica, before the release. */
   private static final int THROUGHPUT = 160;
 
+  /** The limit that the policy states: the workers of {@link ReplicaKind#SHEDDING}. */
+  private static final int WORKERS = 10;
+
   private static final Event RELEASE = Fault.RELEASE.of(0.7).at("7h");
   private static final Event OUTAGE = Fault.FAILING_DEPENDENCY.of(1).at("8h30m").lasting("40m");
   private static final String DURING_OUTAGE = "16:10";
@@ -164,7 +167,13 @@ final class Day {
   /** Returns the day under an optimizer that reads four hours, and plans 40 minutes ahead. */
   Replay replay(Committer committer) {
     Map<Parameter, Object> policy =
-        Map.of(Parameter.SERVICE_LEVEL, SERVICE_LEVEL, Parameter.PLAN_LOOKAHEAD_SECONDS, 2400);
+        Map.of(
+            Parameter.SERVICE_LEVEL,
+            SERVICE_LEVEL,
+            Parameter.CONCURRENCY_PER_REPLICA,
+            WORKERS,
+            Parameter.PLAN_LOOKAHEAD_SECONDS,
+            2400);
     Replay.Setup setup =
         new Replay.Setup(
             STEP_SECONDS,

@@ -28,7 +28,7 @@ final class DayTable {
     terminal.line(
         "One day of a shop whose SLO is %s %% of good requests.".formatted(Day.SERVICE_LEVEL));
     terminal.line(
-        "Its capacity is not configured. A replica starts in %d min."
+        "Its policy states 10 workers. A replica starts in %d min."
             .formatted(Day.STEP.toMinutes()));
     terminal.line(
         "The reactive rule is the best of %d, chosen in hindsight:"

@@ -271,6 +271,12 @@ final class AppGauges {
             .description("requests among these that replicas lacked the capacity to serve")
             .tags(tags)
             .register(meters));
+    entry.meters.add(
+        requests("pfy_scale_down_test_lost_requests", entry, SloStatus::requestsLostAfterTests)
+            .description(
+                "requests that were lost after one of the optimizer's own scale-down tests")
+            .tags(tags)
+            .register(meters));
   }
 
   private static FunctionCounter.Builder<Served> requests(

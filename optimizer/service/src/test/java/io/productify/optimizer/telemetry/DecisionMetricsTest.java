@@ -151,7 +151,7 @@ class DecisionMetricsTest {
         (int)
             meters.getMeters().stream().filter(m -> "news".equals(m.getId().getTag("app"))).count();
     assertThat(meters.getMeters()).hasSize(series + ofOne);
-    assertThat(ofOne).as("as docs/reference/exported-metrics.md says").isEqualTo(41);
+    assertThat(ofOne).as("as docs/reference/exported-metrics.md says").isEqualTo(42);
   }
 
   @Test
@@ -315,18 +315,21 @@ class DecisionMetricsTest {
 
   @Test
   void showsThePromiseWhatWasServedAndWhatIsLeftOfTheErrorBudget() {
-    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 8000, 0, Optional.empty());
+    SloStatus slo =
+        new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 5, 8000, 0, Optional.empty());
     metrics.decided(MadeDecisions.promising(request("shop"), slo));
     assertThat(slo("service_level")).isEqualTo(0.995);
     assertThat(slo("served")).isEqualTo(0.9975);
     assertThat(slo("error_budget_remaining")).isEqualTo(0.5);
     assertThat(requests("load")).isEqualTo(8000);
     assertThat(requests("unserved")).isEqualTo(20);
+    assertThat(requests("scale_down_test_lost")).isEqualTo(5);
   }
 
   @Test
   void anAnswerWithoutTheLoadLeavesThePromiseAsItWas() {
-    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 8000, 0, Optional.empty());
+    SloStatus slo =
+        new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 5, 8000, 0, Optional.empty());
     metrics.decided(MadeDecisions.promising(request("shop"), slo));
     metrics.decided(answer(request("shop"), 3));
     assertThat(slo("error_budget_remaining")).isEqualTo(0.5);
@@ -338,7 +341,8 @@ class DecisionMetricsTest {
     metrics.decided(priced());
     assertThat(slo("error_budget_remaining")).isNaN();
     assertThat(requests("load")).as("there from the start").isZero();
-    SloStatus slo = new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 8000, 0, Optional.empty());
+    SloStatus slo =
+        new SloStatus(99.5, 7, 99.75, 0.5, false, 8000, 20, 5, 8000, 0, Optional.empty());
     metrics.decided(MadeDecisions.promising(request("shop"), slo));
     metrics.decided(priced());
     assertThat(slo("service_level")).isNaN();

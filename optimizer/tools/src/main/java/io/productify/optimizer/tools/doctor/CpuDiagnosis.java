@@ -4,11 +4,14 @@ import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.load.MetricNames;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
+import io.productify.optimizer.plan.reason.LimitAdvice;
 import io.productify.optimizer.tools.doctor.Diagnosis.Finding;
 import io.productify.optimizer.tools.doctor.Diagnosis.State;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.view.advice.Platform;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks the series of a load that is CPU. */
 record CpuDiagnosis(MetricsWindow window, Platform platform) {
@@ -16,12 +19,21 @@ record CpuDiagnosis(MetricsWindow window, Platform platform) {
   List<Finding> findings() {
     int replicas = (int) Math.round(window.level(Series.MEASURED_REPLICAS).orElse(0.0));
     CpuWindow cpu = new CpuWindow(window, replicas, 0);
-    return List.of(
-        new Finding(
-            State.OK,
-            "load",
-            "%s on %d replicas"
-                .formatted(amount(window.level(Series.REQUEST_RATE).orElse(0.0)), replicas)),
+    double load = window.level(Series.REQUEST_RATE).orElse(0.0);
+    Optional<Finding> saving =
+        cpu.request()
+            .filter(cores -> cores > 0)
+            .map(cores -> LimitAdvice.ofCpu(LimitAdvice.CPU_SHARE * cores, 0))
+            .flatMap(
+                advice ->
+                    LimitDiagnosis.finding(
+                        advice, platform, LimitAdvice.HEADROOM * load, replicas));
+    return Stream.concat(series(cpu, load, replicas), saving.stream()).toList();
+  }
+
+  private Stream<Finding> series(CpuWindow cpu, double load, int replicas) {
+    return Stream.of(
+        new Finding(State.OK, "load", "%s on %d replicas".formatted(amount(load), replicas)),
         cpu.request().map(cores -> request(cores, cpu)).orElseGet(this::withoutARequest),
         Double.isFinite(cpu.limit())
             ? new Finding(State.OK, "limit", amount(cpu.limit()))
@@ -33,7 +45,7 @@ record CpuDiagnosis(MetricsWindow window, Platform platform) {
         new Finding(
             State.NOTE,
             "ceiling",
-            "add %s, the highest use that serves well: without it no count falls until a day is known. Until two days are, replicas get at most 60 %% of the ceiling"
+            "without %s, no count falls until a day is known, and then replicas stay below the use that they have run at"
                 .formatted(platform.key("max_cpu_utilization"))),
         window.present().contains(Series.READY_REPLICAS)
             ? new Finding(State.OK, "readiness", "found, so replicas that start are no load")

@@ -207,7 +207,7 @@ public final class Doctor extends Tool {
       findings.addAll(
           new ResourceDiagnosis(
                   diagnosis.settings(), diagnosis.target(), diagnosis.now(), diagnosis.platform())
-              .findings(ofReplicas));
+              .findings(ofReplicas, new LimitDiagnosis(diagnosis)));
     }
     if (printsAFault(findings)) {
       return failed(

@@ -38,7 +38,7 @@ record ResourceDiagnosis(
    *
    * @param matchers those that the user has given
    */
-  List<Finding> findings(Optional<String> matchers) {
+  List<Finding> findings(Optional<String> matchers, LimitDiagnosis saving) {
     LoadSources sources = settings.series().sources();
     NamedLoad load = target.identity().loadOrDefault();
     if (!sources.mayCountErrors(load)) {
@@ -55,6 +55,9 @@ record ResourceDiagnosis(
     }
     uses.stream().map(ResourceDiagnosis::busy).forEach(findings::add);
     limit(uses, sources.seesOverload(load)).ifPresent(findings::add);
+    if (!target.isCpu() && !sources.isQueue(load)) {
+      saving.finding(asItsCallerNamesIt(), uses).ifPresent(findings::add);
+    }
     return findings;
   }
 

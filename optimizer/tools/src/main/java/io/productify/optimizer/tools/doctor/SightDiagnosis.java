@@ -44,7 +44,7 @@ record SightDiagnosis(Identity identity, LoadSources sources, Platform platform)
       return new Finding(State.OK, SUBJECT, "its source would see one");
     }
     String unseen =
-        "cannot see waiting, refusals or clients that leave, and there are no scale-down tests: name the load of a proxy";
+        "cannot see waiting, refusals or clients that leave, and plans keep more replicas: name the load of a proxy";
     return new Finding(
         State.NOTE,
         SUBJECT,

@@ -38,7 +38,14 @@ record ReportText(FleetReport report) {
                                     each.name(),
                                     each.verdict().label(),
                                     ReportWords.whyNotToScale(each)))),
-            lines(words.waysToProbes()),
+            lines(
+                report.apart(false).stream()
+                    .flatMap(
+                        each ->
+                            ReportWords.advice(each)
+                                .map(text -> each.name() + ": " + text)
+                                .stream())),
+            lines(words.countedInside()),
             lines(
                 report.apart(false).stream()
                     .filter(each -> !each.cause().isEmpty())

@@ -112,7 +112,7 @@ record ReportWords(FleetReport report) {
       lines.add(
           new Headline(
               "Likely %s".formatted(down(totals.likelySavedHoursPerWeek())),
-              "replica-hours a week. That is an estimate from their CPU and workers, which only the running optimizer can prove."));
+              "replica-hours a week. That is an estimate from their CPU and workers, and needs a stated limit for each service."));
     }
     if (totals.extra().services() > 0) {
       lines.add(
@@ -241,48 +241,30 @@ record ReportWords(FleetReport report) {
   }
 
   /** Returns a line for each service whose requests are counted inside its replicas. */
-  Stream<String> waysToProbes() {
+  Stream<String> countedInside() {
     return report.apart(false).stream()
         .flatMap(
             each ->
                 inside(each)
-                    .map(
-                        one ->
-                            "%s: %s.%s %s"
-                                .formatted(
-                                    each.name(), Sight.INSIDE, unlocking(each), one.advice()))
+                    .map(one -> "%s: %s. %s".formatted(each.name(), Sight.INSIDE, one.advice()))
                     .stream());
   }
 
-  /** Returns the sentence with the setting that unlocks a likely saving, after a blank. */
-  private static String unlocking(ServiceReport service) {
-    return Optional.ofNullable(service.planned())
-        .map(Planned::estimate)
-        .filter(estimate -> !estimate.setting().isEmpty() && hasEstimate(service))
-        .map(
-            estimate ->
-                " The line %s unlocks its likely saving%s."
-                    .formatted(
-                        estimate.setting(),
-                        estimate.concurrency() > 1
-                            ? ", if a replica has the workers and connections for %d requests at once"
-                                .formatted(estimate.concurrency())
-                            : ""))
-        .orElse("");
+  /** Returns what a limit would save, for a service that is counted in the sums. */
+  static Optional<String> advice(ServiceReport service) {
+    return Optional.of(service.notes().advice())
+        .filter(text -> !text.isEmpty() && service.cause().isEmpty());
   }
 
-  private static String likelySaving(ServiceReport service, Planned planned) {
+  private static String likelySaving(Planned planned) {
     if (!planned.likelyWithheld().isEmpty()) {
       return "no estimate, because " + planned.likelyWithheld();
     }
     return Optional.ofNullable(planned.estimate())
         .map(
             estimate ->
-                "%s replica-hours a week, estimated for replicas at up to %s.%s"
-                    .formatted(
-                        down(planned.likelySavedHoursPerWeek()),
-                        estimate.limit(),
-                        unlocking(service)))
+                "%s replica-hours a week, estimated for replicas at up to %s"
+                    .formatted(down(planned.likelySavedHoursPerWeek()), estimate.limit()))
         .orElse("none beyond the proven one");
   }
 
@@ -340,7 +322,7 @@ record ReportWords(FleetReport report) {
     return report.services().stream().anyMatch(each -> inside(each).isPresent())
         ? List.of(
             hours,
-            "* This share is %s, which see no waiting, refusals or clients that leave. Such a service gets no scale-down tests."
+            "* This share is %s, which see no waiting, refusals or clients that leave."
                 .formatted(Sight.INSIDE))
         : List.of(hours);
   }
@@ -375,7 +357,7 @@ record ReportWords(FleetReport report) {
           case MAY_COST_MORE, NO_SAVING ->
               past.capacityReached() || inside(service).isPresent()
                   ? ""
-                  : " Its replicas were never near a limit, so only the running optimizer can find out whether fewer are enough.";
+                  : " Its replicas were never near a limit, and the optimizer gives them no more than they have served unless the policy states one.";
           default -> "";
         };
   }
@@ -423,13 +405,10 @@ record ReportWords(FleetReport report) {
         .ifPresent(planned -> facts.put("Service level", planned.serviceLevel() + " %"));
     facts.put("Capacity", capacity(service, past));
     inside(service)
-        .ifPresent(
-            one ->
-                facts.put(
-                    "Scale-down tests",
-                    "none, because this load cannot see an overload. " + one.advice()));
+        .ifPresent(one -> facts.put("Overload", "this load cannot see one. " + one.advice()));
     Optional.ofNullable(service.planned())
-        .ifPresent(planned -> facts.put("Likely saving", likelySaving(service, planned)));
+        .ifPresent(planned -> facts.put("Likely saving", likelySaving(planned)));
+    advice(service).ifPresent(text -> facts.put("Limit to state", text));
     if (past.slowdown() > 1) {
       facts.put(
           "Slowdown",

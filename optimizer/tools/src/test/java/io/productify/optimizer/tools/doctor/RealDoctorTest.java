@@ -45,7 +45,14 @@ class RealDoctorTest {
   @BeforeParameterizedClassInvocation
   static void start(Store store) throws IOException, InterruptedException {
     prometheus = RealPrometheus.receiving(store, directory);
-    new RemoteWrite(NOW)
+    RemoteWrite series = new RemoteWrite(NOW);
+    for (char pod : "bcdfgh".toCharArray()) {
+      String labels = "namespace=prod,container=server,pod=idle-6d4f8b7c9d-x7k2" + pod;
+      series
+          .counter("container_cpu_usage_seconds_total{%s}".formatted(labels), 0.25)
+          .gauge("kube_pod_container_resource_requests{%s,resource=cpu}".formatted(labels), 1);
+    }
+    series
         .counter("traefik_router_requests_total{service=shop@nomad}", 250)
         .histogram("traefik_router_request_duration_seconds{service=shop@nomad}", 250, 0.04)
         .counter("http_server_requests_seconds_count{application=shop}", 255)
@@ -309,9 +316,21 @@ class RealDoctorTest {
         .contains(
             "counted inside the replicas",
             "cannot see waiting, refusals or clients that leave",
-            "no scale-down tests",
+            "and plans keep more replicas",
             "sees_overload to true");
     assertThat(doctor("traefik:shop@nomad").out())
-        .doesNotContain("no scale-down tests", "better load");
+        .doesNotContain("and plans keep more replicas", "better load");
+  }
+
+  /** Six pods at 25 % need three at 70 %. A single pod is below the minimum of the resource. */
+  @ParameterizedTest
+  @CsvSource({"cpu", "traefik:billing@nomad"})
+  void itSaysWhatALimitWouldSave(String load) {
+    String options = "--platform kubernetes --namespace prod --load " + load;
+
+    assertThat(doctor(options + " --app idle").out())
+        .containsPattern(
+            "saving +the line load.maxCpuUtilization: 70 would save about 50 % .* only if nothing else");
+    assertThat(doctor(options + " --app web").out()).doesNotContain("would save");
   }
 }

@@ -345,7 +345,9 @@ class RealMessyFleetTest {
       assertThat(report.out())
           .contains(
               "prod/capped: its HPA was at its maximum of 4",
-              "prod/orders: counted inside the replicas. The line load.maxCpuUtilization: 70 unlocks its likely saving, if a replica has the workers and connections for 8 requests at once.",
+              "prod/orders: the line load.maxCpuUtilization: 70 would save about",
+              "is full below that CPU (about 10 requests at once)",
+              "prod/orders: counted inside the replicas.",
               "prod/brimming: check: its busy workers rest at one level",
               "prod/pinned: the memory target of its HPA holds it at 7");
       assertThat(Files.readString(directory.resolve("fleet-report.html")))
@@ -420,7 +422,11 @@ class RealMessyFleetTest {
         .isEqualTo("load.parameters.concurrency_per_replica: 8");
     assertThat(rows.at("/renders/planned/estimate/rate").asDouble())
         .isCloseTo(0.7 * CAPACITY, within(1.0));
-    assertThat(rows.at("/renders/planned/estimate/setting").asText("none")).isEmpty();
+    assertThat(rows.at("/renders/planned/estimate/setting").asText())
+        .isEqualTo("load.maxCpuUtilization: 70");
+    assertThat(Stream.of("pooled", "brimming", "capped"))
+        .map(name -> rows.path(name).at("/notes/advice").asText("none"))
+        .containsOnly("");
     assertThat(rows.at("/pooled/planned/likely_withheld").asText()).contains("slower");
     assertThat(rows.at("/brimming/planned/likely_withheld").asText()).contains("full pool");
   }

@@ -9,7 +9,9 @@ import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.reason.LimitAdvice;
 import io.productify.optimizer.simulation.service.Trace;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Chart;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
@@ -47,8 +49,8 @@ final class Assessment {
   private static final double CLEAR_MISS = 2;
 
   /**
-   * A replay shows neither the probes of a first week nor the losses within a step, and these can
-   * exceed a smaller error budget.
+   * A replay shows neither the scale-down tests of a first week nor the losses within a step, and
+   * these can exceed a smaller error budget.
    */
   private static final double MAX_STATED_PERCENT = 99.95;
 
@@ -149,9 +151,13 @@ final class Assessment {
     if (unit == LoadUnit.TOKENS) {
       return "only the running optimizer measures how busy its GPUs are";
     }
-    if (likelyCapacity.isEmpty()) {
-      return "its CPU use or its CPU request is not known";
-    }
+    return likelyCapacity.isEmpty()
+        ? "its CPU use or its CPU request is not known"
+        : signOfALimit(past);
+  }
+
+  /** Returns why a replica may serve no more than it has; empty if nothing says so. */
+  private String signOfALimit(Past past) {
     if (past.capacityReached() || judged.waitsAtItsPeaks()) {
       return "its responses get slower or fail at its peaks, whatever its CPU says";
     }
@@ -270,24 +276,57 @@ final class Assessment {
                 + " "
                 + (unit == LoadUnit.CORES ? match.name() : match.load().load().text()),
             changes.stream().map("# %s\n"::formatted).collect(Collectors.joining())
-                + configuration(platform, limits, safe),
+                + configuration(platform, limits, safe, past.capacityReached()),
             chart(atLeast.counts(), rate));
-    return ServiceReport.of(match, verdict(past, atLeast, lostPercent), "")
+    Verdict verdict = verdict(past, atLeast, lostPercent);
+    return ServiceReport.of(match, verdict, "")
         .with(past, planned)
         .with(
             new ServiceReport.Notes(
                 wasShort(past) ? causeOfLosses(present) : present.causeOfSurplus(),
                 doubts(),
-                changes));
+                changes,
+                verdict == Verdict.SERVES_LESS || verdict.isShortage()
+                    ? ""
+                    : advice(past, planned, savings, platform)));
   }
 
   private ServiceReport.Estimate estimate(LikelyCapacity known, Platform platform) {
-    boolean withoutProbes = match.load().isCountedInside() || unit == LoadUnit.CORES;
     return new ServiceReport.Estimate(
         known.rate(),
         known.limit(),
         known.concurrency(),
-        withoutProbes ? known.setting(platform) : "");
+        limit(known).map(advice -> advice.line(platform.orchestrator())).orElse(""));
+  }
+
+  /** Without a counter of errors, only a rate has an effect. Workers of a queue need no limit. */
+  private Optional<LimitAdvice> limit(LikelyCapacity known) {
+    boolean onlyARate = NamedLoad.BUILT_IN.contains(match.load().load().source());
+    return Optional.of(onlyARate ? LimitAdvice.ofRate(known.rate()) : known.advice())
+        .filter(any -> unit == LoadUnit.REQUESTS || unit == LoadUnit.CORES);
+  }
+
+  /** Returns what a limit would save beyond the proven saving; empty if nothing. */
+  private String advice(Past past, Planned planned, Savings savings, Platform platform) {
+    double rate = savings.replay().provenRate();
+    return likelyCapacity
+        .flatMap(this::limit)
+        .or(
+            () ->
+                Optional.of(rate)
+                    .filter(any -> rate > 0 && unit == LoadUnit.REQUESTS)
+                    .map(LimitAdvice::beyond))
+        .filter(any -> signOfALimit(past).isEmpty())
+        .flatMap(
+            advice ->
+                advice.sentence(
+                    platform.orchestrator(),
+                    Math.min(past.replicaHoursPerWeek(), planned.replicaHoursPerWeek()),
+                    past.replicaHoursPerWeek()
+                        - (likelyCapacity.isPresent()
+                            ? planned.likelySavedHoursPerWeek()
+                            : savings.hoursPerWeekAt(advice))))
+        .orElse("");
   }
 
   private boolean wasShort(Past past) {
@@ -359,7 +398,7 @@ final class Assessment {
     return past.capacityReached() ? Verdict.COSTS_MORE : Verdict.MAY_COST_MORE;
   }
 
-  private String configuration(Platform platform, Limits limits, double rate) {
+  private String configuration(Platform platform, Limits limits, double rate, boolean isLimit) {
     FoundLoad found = match.load();
     Optional<Workload> job =
         match.workload().filter(workload -> workload.kind() == Workload.Kind.NOMAD);
@@ -377,6 +416,7 @@ final class Assessment {
             limits.max(),
             serviceLevel,
             rate > 0 ? rate : 1,
+            isLimit && rate > 0 && unit == LoadUnit.REQUESTS,
             match.workload(),
             unit == LoadUnit.ITEMS ? terms.maxWait() : ""));
   }

@@ -7,7 +7,7 @@ import io.productify.optimizer.view.advice.Platform;
 import java.util.Optional;
 
 /**
- * The way to probes for a service whose load sees no overload.
+ * The way to see an overload, for a service whose load sees none.
  *
  * @param proxy the load of a proxy before the same replicas; empty if none was found
  * @param advice the sentences that name the proxy or the setting
@@ -19,14 +19,15 @@ public record CountedInside(String proxy, String advice) {
     String proxy = found.map(each -> each.load().text()).orElse("");
     if (found.filter(choice::hasAllTraffic).isPresent()) {
       return new CountedInside(
-          proxy, "The load %s would allow scale-down tests, which may save more.".formatted(proxy));
+          proxy,
+          "The load %s would show an overload, so that plans need less room.".formatted(proxy));
     }
     String byProxy =
         found.isEmpty()
-            ? "The load of a proxy would allow scale-down tests, which may save more."
-            : "If all requests passed %s, that load would allow scale-down tests, which may save more."
+            ? "The load of a proxy would show an overload, so that plans need less room."
+            : "If all requests passed %s, that load would show an overload, so that plans need less room."
                 .formatted(proxy);
-    // Without a counter of errors the setting allows no probes either.
+    // Without a counter of errors the setting shows none either.
     String bySetting =
         NamedLoad.BUILT_IN.contains(load.source())
             ? ""

@@ -1,9 +1,8 @@
 package io.productify.optimizer.tools.report.survey;
 
-import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.learn.resource.Resource.Demand;
-import io.productify.optimizer.view.advice.Platform;
+import io.productify.optimizer.plan.reason.LimitAdvice;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 
@@ -12,16 +11,20 @@ import java.util.function.IntToDoubleFunction;
  * exports can be full earlier.
  *
  * @param workers empty without response times
+ * @param exported whether the size of their pool is exported, and not assumed
  */
-record LikelyCapacity(Resource cpu, Optional<Resource> workers) {
+record LikelyCapacity(Resource cpu, Optional<Resource> workers, boolean exported) {
 
   /** Returns it; empty if the use or the request of CPU is not known. */
   static Optional<LikelyCapacity> of(ServiceHistory history, double cores) {
     Demand demand = cpuDemand(history);
     double used = history.percentile(50, step -> history.cores(step) / history.ready(step));
-    return Optional.of(Resource.of("CPU", cores, used, demand).statedAt(Ceiling.DEFAULT_SHARE))
+    return Optional.of(Resource.of("CPU", cores, used, demand).statedAt(LimitAdvice.CPU_SHARE))
         .filter(any -> cores > 0 && demand.perRequest() > 0)
-        .map(cpu -> new LikelyCapacity(cpu, workers(history)));
+        .map(
+            cpu ->
+                new LikelyCapacity(
+                    cpu, workers(history), history.exportedWorkers() == history.workers()));
   }
 
   /**
@@ -65,7 +68,7 @@ record LikelyCapacity(Resource cpu, Optional<Resource> workers) {
   }
 
   LikelyCapacity ofCpuAlone() {
-    return new LikelyCapacity(cpu, Optional.empty());
+    return new LikelyCapacity(cpu, Optional.empty(), false);
   }
 
   /** Returns the replicas that keep each resource at its target. */
@@ -81,11 +84,14 @@ record LikelyCapacity(Resource cpu, Optional<Resource> workers) {
         .orElse("%d %% of their CPU request".formatted(percent(cpu)));
   }
 
-  /** Returns the line of a policy that states that limit. */
-  String setting(Platform platform) {
+  /** Returns the line of a policy that states that limit. A pool that is assumed gives a rate. */
+  LimitAdvice advice() {
     return limitingWorkers()
-        .map(pool -> platform.number("concurrency_per_replica", (long) pool.limit()))
-        .orElse(platform.number("max_cpu_utilization", percent(cpu)));
+        .map(pool -> exported ? LimitAdvice.ofPool(pool) : LimitAdvice.ofRate(rate()))
+        .orElseGet(
+            () ->
+                LimitAdvice.ofCpu(
+                    rate(), workers.map(pool -> pool.demand().perRequest()).orElse(0.0)));
   }
 
   /** Returns the requests that a replica must be able to work on at once; 0 if it is not known. */

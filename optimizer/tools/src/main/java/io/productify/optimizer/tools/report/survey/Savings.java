@@ -1,6 +1,6 @@
 package io.productify.optimizer.tools.report.survey;
 
-import io.productify.optimizer.load.Slowness;
+import io.productify.optimizer.plan.reason.LimitAdvice;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -22,6 +22,9 @@ record Savings(
    * the counts above the minimum are paid with this share on top.
    */
   private static final double RESERVE = 0.05;
+
+  /** Every server has one worker, so the optimizer allows so many requests in progress. */
+  private static final double IDLE_IN_PROGRESS = 0.3;
 
   /**
    * Some counts, and the replica-hours that they save.
@@ -63,7 +66,7 @@ record Savings(
 
   /** Tells whether no request waits, or the CPU of the replicas that ran has room for the plan. */
   private boolean isIdle() {
-    return history.percentile(99, history::openRequests) < Slowness.MIN_IN_PROGRESS
+    return history.percentile(99, history::openRequests) < IDLE_IN_PROGRESS
         || capacity
             .map(LikelyCapacity::ofCpuAlone)
             .filter(
@@ -79,6 +82,11 @@ record Savings(
             known ->
                 of(step -> Math.max(at(known, step), bounds.likelyAt(step)), replay.limits().min()))
         .map(estimated -> estimated.hoursPerWeek > atLeast.hoursPerWeek ? estimated : atLeast);
+  }
+
+  /** Returns the replica-hours that the replay would save at an advised rate. */
+  double hoursPerWeekAt(LimitAdvice advice) {
+    return proven(step -> advice.replicas(played[step] * replay.provenRate())).hoursPerWeek;
   }
 
   /** Returns the count for the load and the headroom of the replay, at another capacity. */

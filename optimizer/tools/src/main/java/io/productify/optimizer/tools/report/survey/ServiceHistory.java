@@ -116,11 +116,16 @@ record ServiceHistory(UsageHistory usage) {
    * Returns the requests that a replica can hold: its exported pool, or more if it has held more.
    */
   double workers() {
-    ServiceHistory day = last(DAY);
-    double exported = day.percentile(50, step -> day.usage.at(Usage.POOL_SIZE, step));
+    double exported = exportedWorkers();
     double size = exported > 0 ? exported : USUAL_WORKERS;
     double held = Math.rint(percentile(99, this::openRequests));
     return held > size ? held : size;
+  }
+
+  /** Returns the size of the pool on the last day; {@code NaN} if it is not exported. */
+  double exportedWorkers() {
+    ServiceHistory day = last(DAY);
+    return day.percentile(50, step -> day.usage.at(Usage.POOL_SIZE, step));
   }
 
   double usualSeconds() {

@@ -129,12 +129,14 @@ public record ServiceReport(
    * @param why the cause of its shortage or its surplus; empty if none is known
    * @param doubts the reasons not to trust its figures
    * @param changedLimits the limits that its policy changes
+   * @param advice what a stated limit would save, and what must be true for it; empty if nothing
    */
-  public record Notes(String why, List<String> doubts, List<String> changedLimits) {
-    static final Notes NONE = new Notes("", List.of(), List.of());
+  public record Notes(String why, List<String> doubts, List<String> changedLimits, String advice) {
+    static final Notes NONE = new Notes("", List.of(), List.of(), "");
 
     Notes doubting(List<String> more) {
-      return new Notes(why, Stream.concat(more.stream(), doubts.stream()).toList(), changedLimits);
+      return new Notes(
+          why, Stream.concat(more.stream(), doubts.stream()).toList(), changedLimits, advice);
     }
   }
 
@@ -198,7 +200,7 @@ public record ServiceReport(
    * @param rate the load of one replica
    * @param limit the resource that allows no more, and its target
    * @param concurrency the requests that a replica must be able to work on at once; 0 if unknown
-   * @param setting the line of a policy that unlocks it; empty where probes find the capacity
+   * @param setting the line of a policy that states that limit; empty for a queue, which needs none
    */
   public record Estimate(double rate, String limit, int concurrency, String setting) {}
 

@@ -123,7 +123,8 @@ class AssessmentTest {
   void theSettingIsThatOfTheResourceThatFillsFirst(int pool, Platform platform, String line) {
     assertThat(
             capacity(pods(AssessmentTest::daily).with(Usage.POOL_SIZE, step -> pool))
-                .setting(platform))
+                .advice()
+                .line(platform.orchestrator()))
         .isEqualTo(line);
   }
 
@@ -199,5 +200,45 @@ class AssessmentTest {
                 .extra()
                 .services())
         .isEqualTo(verdict == Verdict.TOO_FEW ? 1 : 0);
+  }
+
+  @Test
+  void aServiceBehindAProxyIsToldWhatALimitWouldSaveUnlessItIsAtItsMinimum() {
+    assertThat(report(pods(AssessmentTest::daily), 1).notes().advice())
+        .matches(
+            "the line load.maxCpuUtilization: 70 would save about [67]\\d % .* only if nothing else.*");
+    assertThat(report(pods(AssessmentTest::daily), 10).notes().advice()).isEmpty();
+  }
+
+  @Test
+  void withoutCpuTheAdviceIsARateForALoadTest() {
+    UsageHistory usage = pods(AssessmentTest::daily).with(Usage.CORES, step -> Double.NaN);
+
+    assertThat(report(usage, 1).notes().advice())
+        .containsPattern("requests_per_second_per_replica: (29|30) would save .* a load test");
+  }
+
+  @Test
+  void aPoolThatIsOnlyAssumedIsNeverAdvised() {
+    UsageHistory slow = pods(AssessmentTest::daily).with(Usage.RESPONSE_SECONDS, step -> 2);
+
+    assertThat(capacity(slow).advice().key()).isEqualTo("requests_per_second_per_replica");
+  }
+
+  @Test
+  void aLimitThatTheHistoryShowsIsInThePolicyAndNothingMoreIsAdvised() {
+    ServiceReport failing =
+        report(
+            pods(AssessmentTest::daily)
+                .with(Usage.FAILED_SHARE, step -> daily(step) > 180 ? 0.03 : 1e-4),
+            1);
+
+    assertThat(Objects.requireNonNull(failing.planned()).configuration())
+        .containsPattern("requests_per_second_per_replica: 1\\d}  # Higher rates have overloaded");
+    assertThat(failing.notes().advice()).isEmpty();
+    assertThat(
+            Objects.requireNonNull(report(pods(AssessmentTest::daily), 1).planned())
+                .configuration())
+        .doesNotContain("requests_per_second_per_replica");
   }
 }

@@ -181,7 +181,7 @@ class WorkloadRowsTest {
     assertThat(pooled.likelyWithheld()).contains("slower");
   }
 
-  /** At 5 ms, half a request is in progress at 100 requests per second. */
+  /** At 5 ms, a replica is nearly idle at its 20 requests per second. */
   @Test
   void onlyARateThatReplicasHaveServedIsProven() {
     assertThat(api(rate -> 0.005).ran(ServiceReport.Past::provenRate)).isBetween(19.0, 21.0);
