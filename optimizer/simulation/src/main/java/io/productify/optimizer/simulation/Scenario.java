@@ -73,7 +73,7 @@ public final class Scenario {
   private static final int PLAN_SECONDS = 30;
   private static final double FIRST_TOKEN_SECONDS = 2.5;
   private static final double LOAD_TESTED_SHARE = 0.9;
-private static final int COARSE_STEP_SECONDS = 60;
+  private static final int COARSE_STEP_SECONDS = 60;
   private static final int COARSE_STEPS = 30 * 1440;
 
   private final List<Event> events = new ArrayList<>();
@@ -92,7 +92,7 @@ private static final int COARSE_STEP_SECONDS = 60;
   private boolean nomad = true;
   private boolean deployments;
   private boolean hybrid;
-private boolean loadTested;
+  private boolean loadTested;
   private boolean byCpu;
   private int replicasOfANode = 1;
   private int nodeSeconds;
@@ -296,7 +296,8 @@ private boolean loadTested;
   /** Plays the history, and hands the service to the optimizer. */
   public Run start() {
     if (loadTested) {
-      policy.putIfAbsent(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, LOAD_TESTED_SHARE * profile.throughput());
+      policy.putIfAbsent(
+          Parameter.REQUESTS_PER_SECOND_PER_REPLICA, LOAD_TESTED_SHARE * profile.throughput());
     }
     Events all = new Events(origin(), events);
     SimulatedService service = simulated(all);

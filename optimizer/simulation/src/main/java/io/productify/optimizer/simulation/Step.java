@@ -35,7 +35,6 @@ public record Step(
         .map(load -> load.lesson().next())
         .map(
             learned ->
-                learned.capacity().isTrying()
-                    || learned.pool().full().test().replicas() > 0);
+                learned.capacity().isTrying() || learned.pool().full().test().replicas() > 0);
   }
 }

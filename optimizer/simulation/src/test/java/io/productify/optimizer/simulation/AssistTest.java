@@ -2,7 +2,6 @@ package io.productify.optimizer.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.CpuProfile;
@@ -79,8 +78,9 @@ class AssistTest {
 
     double highestRate = 40.0 / Collections.min(held.counts());
     assertThat(held.reasons()).anyMatch(reason -> reason.contains("to test whether"));
-    
-    assertThat(held.lastDecision().capacity().orElseThrow().evidence().provenRate()).isLessThan(2 * highestRate);
+
+    assertThat(held.lastDecision().capacity().orElseThrow().evidence().provenRate())
+        .isLessThan(2 * highestRate);
     assertThat(hpa(shop).advisedTarget()).isBetween(0.31, 0.9);
   }
 

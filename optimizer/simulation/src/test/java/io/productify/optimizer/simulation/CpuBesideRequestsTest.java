@@ -14,7 +14,6 @@ import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Collections;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,16 +22,16 @@ import org.junit.jupiter.api.Test;
 class CpuBesideRequestsTest {
 
   private static Scenario service(ServiceProfile profile, boolean withCpu) {
-    return new Scenario().service(profile).onKubernetes().loadTested().policy(Parameter.CPU_WITNESS, withCpu);
+    return new Scenario()
+        .service(profile)
+        .onKubernetes()
+        .loadTested()
+        .policy(Parameter.CPU_WITNESS, withCpu);
   }
 
   private static ServiceProfile bound() {
     return new ServiceProfile().cpu(new CpuProfile());
   }
-
-
-
-
 
   @Test
   @Tag("slow")

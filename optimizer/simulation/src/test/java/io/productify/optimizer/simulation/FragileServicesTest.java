@@ -115,13 +115,21 @@ class FragileServicesTest {
             .scenario()
             .load(second -> 36)
             .earlierCount(3)
-            .service(Kind.RETRYING.profile().awaits(0).noise(new NoiseProfile()).workers(40, 2.5).timeout(12))
+            .service(
+                Kind.RETRYING
+                    .profile()
+                    .awaits(0)
+                    .noise(new NoiseProfile())
+                    .workers(40, 2.5)
+                    .timeout(12))
             .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 30)
             .start()
             .play("40m");
 
     assertThat(hour.lost()).as("%s", hour).isPositive();
-    assertThat(lostAfterTests(hour)).as("%s", hour).isGreaterThan(0.8 * (100 - hour.slo().served()));
+    assertThat(lostAfterTests(hour))
+        .as("%s", hour)
+        .isGreaterThan(0.8 * (100 - hour.slo().served()));
     assertThat(hour.reasons()).noneMatch(reason -> reason.contains("higher than any known"));
   }
 

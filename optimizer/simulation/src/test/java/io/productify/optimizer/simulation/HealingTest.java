@@ -1,6 +1,5 @@
 package io.productify.optimizer.simulation;
 
-import io.productify.optimizer.plan.request.Parameter;
 import static io.productify.optimizer.simulation.fault.Fault.FAILING_DEPENDENCY;
 import static io.productify.optimizer.simulation.fault.Fault.FAILOVER;
 import static io.productify.optimizer.simulation.fault.Fault.FREE_REQUESTS;
@@ -16,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.Arrays;
@@ -184,7 +184,8 @@ class HealingTest {
         drawn
             .scenario
             .limits(drawn.limits.min(), drawn.limits.max())
-            .earlierCount(4 * need).policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, drawn.peak / need / 0.9)
+            .earlierCount(4 * need)
+            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, drawn.peak / need / 0.9)
             .start();
 
     assertThat(countAfter(run, 7200))

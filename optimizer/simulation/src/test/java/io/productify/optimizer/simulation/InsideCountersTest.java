@@ -42,7 +42,10 @@ class InsideCountersTest {
     assertThat(hour.lost()).isZero();
     assertThat(hour.counts()).allMatch(count -> count >= 14 && count <= 16);
     assertThat(hour.lastDecision().reason())
-        .contains("(counted inside the replicas)", "no scale-down tests", "requests_per_second_per_replica");
+        .contains(
+            "(counted inside the replicas)",
+            "no scale-down tests",
+            "requests_per_second_per_replica");
   }
 
   @Test
@@ -71,7 +74,8 @@ class InsideCountersTest {
 
   @Test
   void theSettingAllowsProbes() {
-    assertThat(on(14).policy(Parameter.SEES_OVERLOAD, true).loadTested().start().play("20m").reasons())
+    assertThat(
+            on(14).policy(Parameter.SEES_OVERLOAD, true).loadTested().start().play("20m").reasons())
         .anyMatch(reason -> reason.contains("to test whether"));
   }
 

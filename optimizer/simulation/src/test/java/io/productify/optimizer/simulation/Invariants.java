@@ -1,19 +1,16 @@
 package io.productify.optimizer.simulation;
 
-import io.productify.optimizer.plan.learning.Incident;
-import java.util.List;
-import io.productify.optimizer.load.DataQuality;
-import io.productify.optimizer.plan.safety.SafePlan.Correction;
-import io.productify.optimizer.plan.request.Parameter;
-import io.productify.optimizer.plan.learning.Learned;
-import io.productify.optimizer.learn.resource.Resource;
-import io.productify.optimizer.learn.capacity.Capacity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.queue.QueueState;
+import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.learning.Incident;
+import io.productify.optimizer.plan.learning.Learned;
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.Traffic;
@@ -34,8 +31,8 @@ final class Invariants {
   private final Limits limits;
 
   private int ready;
-private int countWhenFull;
-private long fullSinceEpochSecond;
+  private int countWhenFull;
+  private long fullSinceEpochSecond;
   private long blindSeconds;
   private long trialSeconds;
   private boolean trying;
@@ -90,22 +87,34 @@ private long fullSinceEpochSecond;
     }
     Capacity capacity = decision.capacity().orElseThrow();
     double idle = capacity.measured().idleRate(0.3);
-    double allowed = decision.parameters().capacityPerReplica(1).orElse(Math.max(idle, capacity.requestsPerSecond()));
+    double allowed =
+        decision
+            .parameters()
+            .capacityPerReplica(1)
+            .orElse(Math.max(idle, capacity.requestsPerSecond()));
     if (!decision.load().orElseThrow().lesson().quality().has(DataQuality.Defect.INCIDENT)) {
-      assertThat(decision.load().orElseThrow().collected().load().latest() / count).as(name).isLessThanOrEqualTo(1.001 * allowed);
+      assertThat(decision.load().orElseThrow().collected().load().latest() / count)
+          .as(name)
+          .isLessThanOrEqualTo(1.001 * allowed);
     }
-    assertThat(capacity.measured().resources()).as(name).allMatch(each -> each.utilization() * running / count <= 1.001 * each.ceiling());
+    assertThat(capacity.measured().resources())
+        .as(name)
+        .allMatch(each -> each.utilization() * running / count <= 1.001 * each.ceiling());
   }
 
   private void fullReplicasGetMore(Decision decision) {
     long now = decision.stamp().now().getEpochSecond();
-    boolean full = decision.capacity().orElseThrow().measured().resources().stream().anyMatch(each -> each.utilization() >= Resource.FULL);
+    boolean full =
+        decision.capacity().orElseThrow().measured().resources().stream()
+            .anyMatch(each -> each.utilization() >= Resource.FULL);
     int count = decision.desired()[0];
     if (!full || areUseless(decision) || count >= limits.ceiling() || count > countWhenFull) {
       countWhenFull = full && count > decision.request().counts().current() ? 0 : count;
       fullSinceEpochSecond = now;
     }
-    assertThat(now - fullSinceEpochSecond).as("seconds in which full replicas get no more").isLessThanOrEqualTo(NOTICE_SECONDS);
+    assertThat(now - fullSinceEpochSecond)
+        .as("seconds in which full replicas get no more")
+        .isLessThanOrEqualTo(NOTICE_SECONDS);
   }
 
   private void limitsHold(Step step) {

@@ -1,12 +1,12 @@
 package io.productify.optimizer.simulation;
 
-import io.productify.optimizer.simulation.service.CpuProfile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.BrokerProfile;
+import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.testing.RandomCases;
 import java.util.List;
 import java.util.function.Consumer;

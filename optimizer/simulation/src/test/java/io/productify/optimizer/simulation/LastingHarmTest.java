@@ -227,7 +227,8 @@ class LastingHarmTest {
     Run shop =
         (typed ? new Scenario().policy(Parameter.MAX_SCALE_UP, 3) : new Scenario())
             .with(SURGE.of(4).at("1h"))
-            .loadTested().start();
+            .loadTested()
+            .start();
     shop.play("1h");
 
     assertThat(Stream.generate(shop::step).limit(4).mapToInt(Step::change).max().orElseThrow())
@@ -237,7 +238,12 @@ class LastingHarmTest {
   @Test
   @Tag("slow")
   void steadyErrorsKeepNoServiceAtAMaximumThatLeavesATrialNoRoom() {
-    Run shop = new Scenario().limits(2, 11).with(FAILING_DEPENDENCY.of(0.02).at("30m")).loadTested().start();
+    Run shop =
+        new Scenario()
+            .limits(2, 11)
+            .with(FAILING_DEPENDENCY.of(0.02).at("30m"))
+            .loadTested()
+            .start();
     shop.play("1h");
 
     assertThat(shop.play("1h").counts()).allMatch(count -> count <= 9);
@@ -281,7 +287,8 @@ class LastingHarmTest {
         .store()
         .edit(shop.installation().target(), none -> "replica.capacity 1.8\nreplica.recalled 1\n");
 
-    assertThat(shop.play("30s").lastDecision().capacity().orElseThrow().evidence().provenRate()).isCloseTo(1.8, within(0.01));
+    assertThat(shop.play("30s").lastDecision().capacity().orElseThrow().evidence().provenRate())
+        .isCloseTo(1.8, within(0.01));
     assertThat(shop.play("2h").lastCount()).isBetween(7, 9);
   }
 }

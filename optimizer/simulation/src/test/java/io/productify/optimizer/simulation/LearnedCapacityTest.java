@@ -31,7 +31,10 @@ class LearnedCapacityTest {
             .service(new ServiceProfile().workers(10, 0.1))
             .load(second -> 2000 * (1 + 0.05 * Math.sin(second / 200.0)))
             .history("49h")
-            .earlierCount(replicas).policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, kind == ReplicaKind.POOL ? 95 : kind == ReplicaKind.SINGLE ? 72 : 67);
+            .earlierCount(replicas)
+            .policy(
+                Parameter.REQUESTS_PER_SECOND_PER_REPLICA,
+                kind == ReplicaKind.POOL ? 95 : kind == ReplicaKind.SINGLE ? 72 : 67);
     kind.latencySeconds(100)
         .ifPresent(
             seconds ->
@@ -76,8 +79,7 @@ class LearnedCapacityTest {
 
     assertThat(bookedAsLost(release) - bookedAsLost(before))
         .isCloseTo(release.lost(), withinPercentage(10));
-    assertThat(release.lastDecision().reason())
-        .contains( "until the release at 03:0");
+    assertThat(release.lastDecision().reason()).contains("until the release at 03:0");
     assertThat(shop.play("100m").good()).isGreaterThan(99.8);
     // Probes reach the knee again once the margin of the lost requests has drained.
     Timeline faster = shop.play("9h");

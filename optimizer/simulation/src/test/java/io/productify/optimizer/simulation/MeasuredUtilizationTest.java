@@ -13,9 +13,7 @@ import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.NoiseProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
-import io.productify.optimizer.simulation.service.Variation;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,8 +86,6 @@ class MeasuredUtilizationTest {
     assertThat(played.lastDecision().reason())
         .containsPattern(limit.resource + " \\d\\d % busy, target \\d\\d %");
   }
-
-
 
   @ParameterizedTest
   @EnumSource

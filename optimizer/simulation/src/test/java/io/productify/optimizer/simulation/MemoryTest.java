@@ -14,7 +14,13 @@ class MemoryTest {
   private static final MemoryProfile RISING = new MemoryProfile(0.1, 9.8);
 
   private static Timeline anHour(ServiceProfile profile) {
-    return new Scenario().service(profile).earlierCount(16).history("20m").loadTested().start().play("1h");
+    return new Scenario()
+        .service(profile)
+        .earlierCount(16)
+        .history("20m")
+        .loadTested()
+        .start()
+        .play("1h");
   }
 
   private static ServiceProfile measured(MemoryProfile memory) {

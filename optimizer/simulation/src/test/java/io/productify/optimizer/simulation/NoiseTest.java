@@ -19,7 +19,8 @@ class NoiseTest {
 
   private static Scenario eventLoop() {
     return new Scenario()
-        .history("25h").loadTested()
+        .history("25h")
+        .loadTested()
         .service(
             new ServiceProfile()
                 .workers(1, 0.05)
@@ -100,7 +101,8 @@ class NoiseTest {
             .load(second -> 3 + 197 * Math.max(0, Math.min(1, second / 600.0 - 1)))
             .earlierCount(3)
             .limits(3, 100)
-            .loadTested().start()
+            .loadTested()
+            .start()
             .play("50m");
 
     assertThat(launch.good()).isGreaterThan(99.9);
@@ -109,7 +111,8 @@ class NoiseTest {
 
   @Test
   void aProbeThatSucceedsDoesNotEndInAScaleUp() {
-    Timeline first = new Scenario().load(second -> 96).earlierCount(10).loadTested().start().play("25m");
+    Timeline first =
+        new Scenario().load(second -> 96).earlierCount(10).loadTested().start().play("25m");
 
     assertThat(first.reasons())
         .as("%s", first)
@@ -131,7 +134,8 @@ class NoiseTest {
             .earlierCount(20)
             .limits(8, 100)
             .with(Fault.SURGE.of(6).at("5m").lasting("2m"))
-            .loadTested().start();
+            .loadTested()
+            .start();
     run.play("1h");
 
     Timeline later = run.play("150m");

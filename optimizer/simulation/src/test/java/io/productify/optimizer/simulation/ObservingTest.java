@@ -79,8 +79,12 @@ class ObservingTest {
   @Test
   void itLearnsFromTheHpaWithoutAProbeAndKeepsThePromiseInTheTakeover() {
     policy.put(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 14.4);
-Run shop =
-        scenario.startup(120).load(second -> 60 + Math.max(0, Math.min(60, second / 60.0))).loadTested().start();
+    Run shop =
+        scenario
+            .startup(120)
+            .load(second -> 60 + Math.max(0, Math.min(60, second / 60.0)))
+            .loadTested()
+            .start();
 
     Timeline observed = beside(hpa(), shop).play("2h");
     Timeline served = shop.play("1h");

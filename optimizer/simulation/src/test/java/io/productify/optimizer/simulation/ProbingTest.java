@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** 100 requests/s need seven or eight replicas, and 20 run at first. The policy states 90 % of a full replica. */
+/**
+ * 100 requests/s need seven or eight replicas, and 20 run at first. The policy states 90 % of a
+ * full replica.
+ */
 class ProbingTest {
 
   private static final String PROBE = "to test whether";

@@ -72,8 +72,8 @@ public final class CapacityLearner {
 
   private double slowWeight;
 
-/** A hash of the limits that the policy states; 0 until it is known. */
-private int settings;
+  /** A hash of the limits that the policy states; 0 until it is known. */
+  private int settings;
 
   /** The healthy window that this request has completed. */
   private Optional<Sample> served = Optional.empty();
@@ -97,7 +97,8 @@ private int settings;
     copy.free = free;
     copy.room = room;
     copy.latencySeconds = latencySeconds;
-    copy.slowWeight = slowWeight; copy.settings = settings;
+    copy.slowWeight = slowWeight;
+    copy.settings = settings;
     return copy;
   }
 
@@ -117,7 +118,7 @@ private int settings;
     limited = state.number("limited", limited);
     latencySeconds = state.number("latency_seconds", latencySeconds);
     slowWeight = state.number("slow_weight", slowWeight);
-settings = (int) state.whole("settings", settings);
+    settings = (int) state.whole("settings", settings);
   }
 
   /** Takes over what a document of version 1 has under other names. */
@@ -126,14 +127,17 @@ settings = (int) state.whole("settings", settings);
     verdict = first.verdict();
     limited = verdict.limited();
     shortage = first.withWaitingRefusals(shortage);
-    }
+  }
 
   /**
    * Leaves room below the proven rate of a document up to version 2, if scale-down tests or an
    * overload may have taken that rate near saturation.
    */
   public void leaveRoom(Checkpoint state) {
-    if (model.hasBegun() && (probe.sinceEpochSecond() > 0 || state.number("limit.rate", 0) > 0 || model.hasSeenTheKnee())) {
+    if (model.hasBegun()
+        && (probe.sinceEpochSecond() > 0
+            || state.number("limit.rate", 0) > 0
+            || model.hasSeenTheKnee())) {
       model = model.lowered(ProvenRate.SAFE_UTILIZATION * model.proven());
     }
   }
@@ -148,7 +152,8 @@ settings = (int) state.whole("settings", settings);
         verdict,
         limited > 0 && verdict.limited() > Conclusion.NOTABLE_SHARE * model.lastLoad(),
         probe,
-        model.failures().suspicion().rate(), settings);
+        model.failures().suspicion().rate(),
+        settings);
   }
 
   /** Initializes the estimate if there is none, with the rate that a replica has now. */
@@ -163,7 +168,8 @@ settings = (int) state.whole("settings", settings);
       window = Sample.NONE;
       probe = probe.failed(0, probe.sinceEpochSecond());
       double first = model.proven() > 0 ? model.trusted() : Math.min(rate, objective.ceiling());
-      model = LearnedReplica.of(first, conditions.usualSeconds(), epochSecond).following(conditions);
+      model =
+          LearnedReplica.of(first, conditions.usualSeconds(), epochSecond).following(conditions);
     }
     latencySeconds = latency;
     slowWeight = weight;
@@ -194,7 +200,10 @@ settings = (int) state.whole("settings", settings);
    * @param limits a hash of the limits that the policy states
    */
   public void advanceTo(long epochSecond, int limits, Conditions conditions) {
-    model = (settings == 0 || settings == limits ? model : model.afterANewSetting()).at(epochSecond).following(conditions);
+    model =
+        (settings == 0 || settings == limits ? model : model.afterANewSetting())
+            .at(epochSecond)
+            .following(conditions);
     settings = limits;
   }
 
@@ -325,10 +334,13 @@ settings = (int) state.whole("settings", settings);
                 ? sample.withResponseSeconds(
                     Math.min(sample.responseSeconds(), conditions.waitingSeconds()))
                 : sample);
-    
+
     boolean showsCapacity = showsCapacity(sample, conditions) && !turnover.rollingOut();
     if (showsCapacity && model.limit().isKnown()) {
-      curve.fit(sample.rate() / model.capacity(conditions), lost / sample.requests(), conditions.objective());
+      curve.fit(
+          sample.rate() / model.capacity(conditions),
+          lost / sample.requests(),
+          conditions.objective());
     }
     if (probe.hasRemoved(sample) && knee.isPassed(sure)) {
       undoProbe(sample, conditions);
@@ -366,7 +378,8 @@ settings = (int) state.whole("settings", settings);
     int before = knee.queues(harm) ? 2 * harm.replicas() : model.lastServed().replicas();
     probe = probe.failed(rate, harm.endEpochSecond());
     window = Sample.NONE;
-    shortage = Shortage.of(harm, knee, conditions).raisedTo(Math.min(conditions.maxReplicas(), before));
+    shortage =
+        Shortage.of(harm, knee, conditions).raisedTo(Math.min(conditions.maxReplicas(), before));
   }
 
   private boolean showsCapacity(Sample sample, Conditions conditions) {
@@ -415,10 +428,13 @@ settings = (int) state.whole("settings", settings);
    */
   private double afterHarm(Sample harm, double lost, Conditions conditions) {
     Baseline.Signal signal =
-        room
-            ? model.classifyWithRoom(harm, conditions) : model.classify(harm, conditions);
+        room ? model.classifyWithRoom(harm, conditions) : model.classify(harm, conditions);
     room &= signal == Baseline.Signal.NOISE;
-    model = model.with(model.baseline().afterHarm(harm, model.knows(harm, conditions), conditions.objective()));
+    model =
+        model.with(
+            model
+                .baseline()
+                .afterHarm(harm, model.knows(harm, conditions), conditions.objective()));
     if (signal == Baseline.Signal.NOISE) {
       return model.isLight(harm) || lost > Unloaded.FEW_ERRORS * harm.requests() ? 0 : lost;
     }
@@ -444,10 +460,11 @@ settings = (int) state.whole("settings", settings);
             && showsCapacity(harm, conditions)
             && proof.isConclusive(model);
     model = beyondTheKnee ? proof.exceeded(model) : model;
-    if (beyondTheKnee && harm.rate() > model.capacity(conditions)) { curve.add(harm, knee.excess(harm), model.capacity(conditions));
+    if (beyondTheKnee && harm.rate() > model.capacity(conditions)) {
+      curve.add(harm, knee.excess(harm), model.capacity(conditions));
       return lost;
     }
-    
+
     shortage = Shortage.of(harm, knee, conditions);
     return 0;
   }
@@ -488,7 +505,8 @@ settings = (int) state.whole("settings", settings);
     Conditions known = seeing(free ? conditions.withoutARate() : conditions);
     Conclusion conclusion = new Conclusion(shortage, limited, model, known);
     Conclusion.Result result = conclusion.draw(verdict, probe);
-    Causes causes = probe.failedRate() > 0 ? result.causes().ofAProbe(probe.booked()) : result.causes();
+    Causes causes =
+        probe.failedRate() > 0 ? result.causes().ofAProbe(probe.booked()) : result.causes();
     probe = probe.failed(0, model.now());
 
     model = conclusion.learned().following(conditions);
@@ -540,7 +558,9 @@ settings = (int) state.whole("settings", settings);
 
   /** Returns the load that a replica may be given; empty before it has begun. */
   public Optional<AllowedLoad> allowed(Conditions conditions) {
-    return Optional.of(model).filter(LearnedReplica::hasBegun).map(known -> known.allowed(conditions));
+    return Optional.of(model)
+        .filter(LearnedReplica::hasBegun)
+        .map(known -> known.allowed(conditions));
   }
 
   /** Returns the learner after an order for more replicas, which ends or delays a probe. */
@@ -559,7 +579,8 @@ settings = (int) state.whole("settings", settings);
     Objective objective = conditions.objective();
     MeasuredCapacity measured = conditions.measured();
     // Without a request so far, only the policy tells a capacity.
-    double planned = Math.min(most, model.hasBegun() ? model.capacity(conditions) : objective.ceiling());
+    double planned =
+        Math.min(most, model.hasBegun() ? model.capacity(conditions) : objective.ceiling());
     return Optional.of(
             new Capacity(
                 planned,
@@ -596,7 +617,9 @@ settings = (int) state.whole("settings", settings);
 
   /** Returns the replicas that a trial wants at a load; 0 without a trial. */
   public int trialReplicas(double load, Conditions conditions) {
-    return isTrying() ? Math.max(shortage.trial().to(), (int) Math.ceil(load / model.capacity(conditions))) : 0;
+    return isTrying()
+        ? Math.max(shortage.trial().to(), (int) Math.ceil(load / model.capacity(conditions)))
+        : 0;
   }
 
   /** Tells whether a scale-up test is open. */
@@ -615,17 +638,25 @@ settings = (int) state.whole("settings", settings);
   }
 
   /**
-   * Returns a capacity as a share of what a replica may serve. The rest is a margin: that below a cap
-   * or a limit, or that which the replicas had before any plan.
+   * Returns a capacity as a share of what a replica may serve. The rest is a margin: that below a
+   * cap or a limit, or that which the replicas had before any plan.
    */
   public double usedShare(double planned, Conditions conditions) {
     if (!model.hasBegun()) {
       return 1;
     }
     if (model.isCapped() || model.limit().isKnown()) {
-      return Math.min(1, planned / Math.max(model.proven(), Math.min(model.limit().rate() / AllowedLoad.STEP, AllowedLoad.STEP * model.proven())));
+      return Math.min(
+          1,
+          planned
+              / Math.max(
+                  model.proven(),
+                  Math.min(
+                      model.limit().rate() / AllowedLoad.STEP, AllowedLoad.STEP * model.proven())));
     }
-    return model.allowed(conditions).isStated() || model.hasSeenTheKnee() ? 1 : 1 / (1 + Margin.LEAST_WHILE_LEARNING);
+    return model.allowed(conditions).isStated() || model.hasSeenTheKnee()
+        ? 1
+        : 1 / (1 + Margin.LEAST_WHILE_LEARNING);
   }
 
   /** Returns the rate that a replica is known to serve well, at the usual work of a request. */
@@ -658,7 +689,10 @@ settings = (int) state.whole("settings", settings);
     }
     // Requests may have become dearer since the last window.
     double inProgress = Math.max(Slowness.MIN_IN_PROGRESS, model.inProgress());
-    double rate = Math.min(model.allowed(conditions).checkedRate(), Slowness.KNEE * inProgress / conditions.waitingSeconds());
+    double rate =
+        Math.min(
+            model.allowed(conditions).checkedRate(),
+            Slowness.KNEE * inProgress / conditions.waitingSeconds());
     return probe.replicas() > 0 ? probe.replicas() : (int) Math.ceil(load / rate);
   }
 

@@ -11,7 +11,12 @@ package io.productify.optimizer.learn.capacity;
  * @param corrected whether a trial has just corrected the capacity
  */
 public record Causes(
-    double shedShare, double earlierShed, double lost, double avoidable, double afterAProbe, boolean corrected) {
+    double shedShare,
+    double earlierShed,
+    double lost,
+    double avoidable,
+    double afterAProbe,
+    boolean corrected) {
 
   public static final Causes NONE = new Causes(0, 0, 0, 0, 0, false);
 
@@ -34,7 +39,8 @@ public record Causes(
         shedShare + more.shedShare,
         earlierShed + more.earlierShed,
         lost + more.lost,
-        avoidable + more.avoidable, afterAProbe + more.afterAProbe,
+        avoidable + more.avoidable,
+        afterAProbe + more.afterAProbe,
         corrected || more.corrected);
   }
 }

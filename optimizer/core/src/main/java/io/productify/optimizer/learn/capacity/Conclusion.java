@@ -1,9 +1,9 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.capacity.RelievedHarm.Onset;
-import java.util.stream.Stream;
 import io.productify.optimizer.learn.capacity.Shortage.Losses;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Evaluates a scale-up test that has ended. It updates the estimate, gives the next verdict, and
@@ -34,8 +34,8 @@ final class Conclusion {
   private final Sample harm;
   private final Sample relief;
 
-/** The rate of the probe that has started the test; 0 without one. */
-private double probedRate;
+  /** The rate of the probe that has started the test; 0 without one. */
+  private double probedRate;
 
   Conclusion(Shortage ended, double limited, LearnedReplica model, Conditions conditions) {
     this.ended = ended;
@@ -63,7 +63,8 @@ private double probedRate;
     return model;
   }
 
-  Result draw(Verdict before, Probe probe) { probedRate = probe.failedRate();
+  Result draw(Verdict before, Probe probe) {
+    probedRate = probe.failedRate();
     boolean expired = ended.trial().result() == Trial.Result.EXPIRED;
     boolean lacked =
         hasHelpedOnce()
@@ -164,7 +165,11 @@ private double probedRate;
       boolean helped = ended.trial().hasHelped();
       model =
           new RelievedHarm(
-                  model, helped && hasHelpedOnce() ? ended.relieved() : harm, relief, Onset.NONE, conditions)
+                  model,
+                  helped && hasHelpedOnce() ? ended.relieved() : harm,
+                  relief,
+                  Onset.NONE,
+                  conditions)
               .measured(helped);
     }
   }
@@ -178,9 +183,11 @@ private double probedRate;
             knee.usual(),
             knee.errorDrift());
     boolean severe =
-        Stream.of(ended.first(), ended.relieved(), harm).anyMatch(each -> each.requests() > 0 && knee.queues(each))
+        Stream.of(ended.first(), ended.relieved(), harm)
+                .anyMatch(each -> each.requests() > 0 && knee.queues(each))
             && ended.losses().bad() > Unloaded.FEW_ERRORS * ended.losses().requests();
-    Onset onset = new Onset((1 - ended.first().failedShare()) * ended.first().load(), probedRate, severe);
+    Onset onset =
+        new Onset((1 - ended.first().failedShare()) * ended.first().load(), probedRate, severe);
     Optional<RelievedHarm> shortage =
         ended.relievedHarms().stream()
             .map(each -> each.withoutRefusals(found))
@@ -202,7 +209,8 @@ private double probedRate;
         0,
         found > 0 && !lacked ? 0 : Math.max(0, losses.refused() - found * losses.refusedSeconds()),
         lost,
-        Math.min(lost, losses.avoidable()), 0,
+        Math.min(lost, losses.avoidable()),
+        0,
         corrected);
   }
 }

@@ -72,6 +72,4 @@ record FirstVersion(Checkpoint document) {
         Sample.NONE,
         Shortage.Losses.NONE);
   }
-
-
 }

@@ -1,11 +1,11 @@
 package io.productify.optimizer.learn.capacity;
 
-import io.productify.optimizer.learn.resource.MeasuredCapacity;
-import io.productify.optimizer.learn.resource.Work;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.PastCapacity;
+import io.productify.optimizer.learn.resource.MeasuredCapacity;
+import io.productify.optimizer.learn.resource.Work;
 import io.productify.optimizer.load.Slowness;
 
 /**
@@ -17,10 +17,21 @@ import io.productify.optimizer.load.Slowness;
  * @param measured the work of a request by its resources; not saved
  */
 record LearnedReplica(
-    Baseline baseline, ProvenRate provenRate, ReplicaLoad stated, Failures failures, Sample lastServed, Work measured) {
+    Baseline baseline,
+    ProvenRate provenRate,
+    ReplicaLoad stated,
+    Failures failures,
+    Sample lastServed,
+    Work measured) {
 
   static final LearnedReplica NONE =
-      new LearnedReplica(Baseline.NONE, ProvenRate.NONE, ReplicaLoad.NONE, Failures.NONE, Sample.NONE, Work.UNKNOWN);
+      new LearnedReplica(
+          Baseline.NONE,
+          ProvenRate.NONE,
+          ReplicaLoad.NONE,
+          Failures.NONE,
+          Sample.NONE,
+          Work.UNKNOWN);
 
   /** From this stretch on, requests clearly wait. */
   static final double CLEAR_WAITING = 1.2;
@@ -50,10 +61,17 @@ record LearnedReplica(
     double rate = Math.max(shown.safeRate(), shown.isLimit() ? 0 : proven());
     double median = past.hours().medianSeconds() > 0 ? past.hours().medianSeconds() : usualSeconds;
     double seconds = past.hours().secondsAt(now()) > 0 ? past.hours().secondsAt(now()) : median;
-    double inProgress = Math.max(
-        past.concurrency() * shown.safeRate() / shown.requestsPerSecond(), rate * Math.min(seconds, median));
+    double inProgress =
+        Math.max(
+            past.concurrency() * shown.safeRate() / shown.requestsPerSecond(),
+            rate * Math.min(seconds, median));
     return with(baseline.with(past.hours()).withSeconds(seconds))
-        .with(new ProvenRate(new ReplicaLoad(rate, Work.UNKNOWN.withResponseSeconds(inProgress)), stretch(), now()), ReplicaLoad.NONE);
+        .with(
+            new ProvenRate(
+                new ReplicaLoad(rate, Work.UNKNOWN.withResponseSeconds(inProgress)),
+                stretch(),
+                now()),
+            ReplicaLoad.NONE);
   }
 
   /** Goes on to the time of a plan. The cap of a document without a time begins now. */
@@ -63,7 +81,9 @@ record LearnedReplica(
     }
     LearnedReplica next = with(baseline.at(epochSecond));
     return now() == 0 && cap().rate() > 0
-        ? next.with(failures.with(new Cap(cap().rate(), new Backoff(epochSecond, cap().backoff().seconds()))))
+        ? next.with(
+            failures.with(
+                new Cap(cap().rate(), new Backoff(epochSecond, cap().backoff().seconds()))))
         : next;
   }
 
@@ -110,10 +130,13 @@ record LearnedReplica(
 
   /** Keeps plans at a safe rate below one that has failed. */
   LearnedReplica limited(double rate, double safe, boolean severe) {
-    double usual = baseline.usualSeconds() > 0 ? Math.min(seconds(), baseline.usualSeconds()) : seconds();
+    double usual =
+        baseline.usualSeconds() > 0 ? Math.min(seconds(), baseline.usualSeconds()) : seconds();
     // Only a higher rate than ever was served is too much at the usual response time too.
-    Work request = measured.withResponseSeconds(rate > provenRate.load().rate() ? usual : seconds());
-    return lowered(safe).with(failures.with(Suspicion.NONE, Cap.NONE).with(new Limit(rate, request, severe)));
+    Work request =
+        measured.withResponseSeconds(rate > provenRate.load().rate() ? usual : seconds());
+    return lowered(safe)
+        .with(failures.with(Suspicion.NONE, Cap.NONE).with(new Limit(rate, request, severe)));
   }
 
   /** Ends what was proven at longer response times than some, because those hold workers. */
@@ -133,8 +156,6 @@ record LearnedReplica(
     return with(provenRate.lowered(Math.min(1, rate / proven()), now()));
   }
 
-
-
   /** Tells whether a resource is measured, and no other limit is suspected. */
   boolean trustsUtilization(Conditions conditions) {
     return conditions.measured().limiting().isPresent() && !failures.suggestAHiddenLimit();
@@ -146,7 +167,10 @@ record LearnedReplica(
         stated.rate() > 0
             ? Math.min(stated.rate(), Math.max(proven(), stated.rateAt(sureWork())))
             : conditions.objective().ceiling();
-    double idle = conditions.seesOverload() ? Math.min(NEARLY_IDLE / seconds(), resources.idleRate(NEARLY_IDLE)) : 0;
+    double idle =
+        conditions.seesOverload()
+            ? Math.min(NEARLY_IDLE / seconds(), resources.idleRate(NEARLY_IDLE))
+            : 0;
     AllowedLoad allowed =
         new AllowedLoad(
             proven(),
@@ -161,7 +185,9 @@ record LearnedReplica(
     return isNew() ? allowed(conditions).rate() : allowed(conditions).likelyRate();
   }
 
-  /** Tells whether the service is known to have no spikes of its response time, or else of errors. */
+  /**
+   * Tells whether the service is known to have no spikes of its response time, or else of errors.
+   */
   boolean isQuiet(boolean waiting) {
     return !isNew() && (waiting ? baseline.noise().spike() : baseline.noise().burst()) == 0;
   }
@@ -199,8 +225,13 @@ record LearnedReplica(
             : stated.rate() > 0 && hasServed()
                 ? stated.times(typed / stated.rate())
                 : ReplicaLoad.of(typed, request).withSeconds(Math.max(seconds(), proven.seconds()));
-    double kept = isNearAResource(conditions) && !limit().isKnown() && !failures.timeMatters() ? seconds() : 0;
-    Work slowest = near.withResponseSeconds(baseline.noise().factor(2) * Math.max(seconds(), baseline.usualSeconds()));
+    double kept =
+        isNearAResource(conditions) && !limit().isKnown() && !failures.timeMatters()
+            ? seconds()
+            : 0;
+    Work slowest =
+        near.withResponseSeconds(
+            baseline.noise().factor(2) * Math.max(seconds(), baseline.usualSeconds()));
     return new LearnedReplica(
         baseline,
         provenRate.with(proven.withSeconds(Math.max(kept, proven.seconds())).completedBy(request)),
@@ -211,19 +242,25 @@ record LearnedReplica(
   }
 
   /**
-   * Tells whether a window shows the unloaded time, because its rate is too light for a queue, or no
-   * higher one is ever planned. While another limit may come first, utilization tells that only near
-   * the rates of the baseline.
+   * Tells whether a window shows the unloaded time, because its rate is too light for a queue, or
+   * no higher one is ever planned. While another limit may come first, utilization tells that only
+   * near the rates of the baseline.
    */
   boolean isLight(Sample window, Conditions conditions) {
     if (!conditions.setsCapacity()) {
       return hadRoomFor(window, conditions) || isLight(window);
     }
     AllowedLoad allowed = allowed(conditions);
-    boolean usual = !allowed.isStated() && allowed.rate() <= proven() && window.rate() <= trusted() && !hasSeenTheKnee() && !failures.suspicion().isOpen();
+    boolean usual =
+        !allowed.isStated()
+            && allowed.rate() <= proven()
+            && window.rate() <= trusted()
+            && !hasSeenTheKnee()
+            && !failures.suspicion().isOpen();
     boolean byUtilization =
         isBoundByAResource(conditions)
-            && (Double.isFinite(conditions.measured().statedCapacity()) || baseline.unloaded().covers(window))
+            && (Double.isFinite(conditions.measured().statedCapacity())
+                || baseline.unloaded().covers(window))
             && window.rate() <= Slowness.LIGHT_LOAD * conditions.measured().targetRate();
     return usual || byUtilization || isLight(window);
   }
@@ -254,14 +291,10 @@ record LearnedReplica(
         measured.perCore());
   }
 
-
-
   /** Returns the proven rate, or a lower cap. */
   double trusted() {
     return Math.min(proven(), cap().lifted(now()));
   }
-
-
 
   boolean isCapped() {
     return trusted() < proven();
@@ -278,9 +311,11 @@ record LearnedReplica(
 
   Limit limit() {
     return failures.limit();
-}
+  }
 
-Cap cap() { return failures.cap(); }
+  Cap cap() {
+    return failures.cap();
+  }
 
   double stretch() {
     return provenRate.stretch();
@@ -303,15 +338,18 @@ Cap cap() { return failures.cap(); }
   }
 
   /** Classifies a sample for which replicas had room. */
-  Baseline.Signal classifyWithRoom(Sample sample, Conditions conditions) { return baseline.expectingSpikes().classify(sample, knows(sample, conditions), conditions.objective());
+  Baseline.Signal classifyWithRoom(Sample sample, Conditions conditions) {
+    return baseline
+        .expectingSpikes()
+        .classify(sample, knows(sample, conditions), conditions.objective());
   }
 
-  /**
-   * Above the capacity, or above a cap that lifts, an overload is likelier than a
-   * spike.
-   */
-  Baseline.Signal classify(Sample sample, Conditions conditions) { boolean above = isAboveTheCapacity(sample, conditions); Baseline usual = cap().isLifting(now()) ? baseline.impatient() : baseline;
-    return (above ? baseline.withoutSpikes() : usual).classify(sample, knows(sample, conditions), conditions.objective());
+  /** Above the capacity, or above a cap that lifts, an overload is likelier than a spike. */
+  Baseline.Signal classify(Sample sample, Conditions conditions) {
+    boolean above = isAboveTheCapacity(sample, conditions);
+    Baseline usual = cap().isLifting(now()) ? baseline.impatient() : baseline;
+    return (above ? baseline.withoutSpikes() : usual)
+        .classify(sample, knows(sample, conditions), conditions.objective());
   }
 
   /** Plans keep the mean load below a capacity that the user has stated, and near a served one. */
@@ -329,8 +367,6 @@ Cap cap() { return failures.cap(); }
   boolean knows(Sample sample, Conditions conditions) {
     return hasServed() && !isAboveTheCapacity(sample, conditions);
   }
-
-
 
   /**
    * Tells whether requests have waited at the proven rate, which is otherwise merely the highest

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param failedRate the rate of the step that has failed, until that trouble is over; else 0
  * @param booked the requests that are already booked as lost in that trouble
  */
-public record Probe(int replicas, long sinceEpochSecond, double peak, double failedRate, double booked) {
+public record Probe(
+    int replicas, long sinceEpochSecond, double peak, double failedRate, double booked) {
   static final Probe NONE = new Probe(0, 0, 0, 0, 0);
 
   /** A step that has proven nothing within this time ends. */
@@ -111,7 +112,7 @@ public record Probe(int replicas, long sinceEpochSecond, double peak, double fai
     double load = Math.min(now.peak, served.load());
     int next = Math.max(fewest, Math.min(now.running - 1, (int) Math.round(load / wanted)));
     Suspicion suspicion = model.failures().suspicion();
-boolean waits =
+    boolean waits =
         model.knee(conditions.objective()).stretch(served) > LearnedReplica.CLEAR_WAITING;
     return allowed.isReached()
             || next >= now.running
@@ -124,7 +125,8 @@ boolean waits =
 
   /** Tells whether a load or a need rises by a tenth, and in a z-test for a Poisson rate. */
   public static boolean rises(double present, double... later) {
-    return Arrays.stream(later).anyMatch(step -> step > Math.max(RISE * present, present + chance(present)));
+    return Arrays.stream(later)
+        .anyMatch(step -> step > Math.max(RISE * present, present + chance(present)));
   }
 
   /** Returns the most by which the newest load exceeds a steady one by chance. */
@@ -138,6 +140,7 @@ boolean waits =
         (int) state.whole("step", replicas),
         state.whole("since", sinceEpochSecond),
         state.number("peak", peak),
-        state.number("failed_rate", failedRate), state.number("booked", booked));
+        state.number("failed_rate", failedRate),
+        state.number("booked", booked));
   }
 }

@@ -45,7 +45,8 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
     return testedRate > 0
         && window.rate() > Math.max(replica.proven(), before.rate())
         && conditions.objective().latency().isEmpty()
-        && knee.stretch(window) > (LearnedReplica.CLEAR_WAITING + chance) * Math.max(1, knee.stretch(before));
+        && knee.stretch(window)
+            > (LearnedReplica.CLEAR_WAITING + chance) * Math.max(1, knee.stretch(before));
   }
 
   private LearnedReplica suspected(LearnedReplica replica, double safe, boolean full) {
@@ -76,8 +77,8 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
         !replica.cap().isLifting(replica.now())
             && replica.cap().rate() < Slowness.LIGHT_LOAD * surely;
     Failures known = replica.failures();
-Suspicion left = known.suspicion().afterServing(window);
-boolean refuted = known.suspicion().isOpen() && !left.isOpen();
+    Suspicion left = known.suspicion().afterServing(window);
+    boolean refuted = known.suspicion().isOpen() && !left.isOpen();
     LearnedReplica next =
         replica
             .afterServing(window)
@@ -94,7 +95,8 @@ boolean refuted = known.suspicion().isOpen() && !left.isOpen();
    * usual proves only the concurrency that it had.
    */
   private double provenRate(LearnedReplica replica) {
-    double speed = window.responseSeconds() * replica.baseline().noise().factor(1) / replica.seconds();
+    double speed =
+        window.responseSeconds() * replica.baseline().noise().factor(1) / replica.seconds();
     double rate = window.rate() * Math.min(1, speed);
     double chosen = Math.max(testedRate, replica.capacity(conditions));
     return Math.max(
@@ -113,13 +115,14 @@ boolean refuted = known.suspicion().isOpen() && !left.isOpen();
 
   /**
    * Learns from a window beyond the knee, if plans allow its rate although it is not proven, or a
-   * cap has just let it through. No trial confirms it, so it takes at most a fifth of that rate, and
-   * nothing while utilization tells the limit.
+   * cap has just let it through. No trial confirms it, so it takes at most a fifth of that rate,
+   * and nothing while utilization tells the limit.
    */
   LearnedReplica exceeded(LearnedReplica replica) {
     double rate = window.rate();
     Knee knee = replica.knee(conditions.objective());
-    boolean untried = rate > ProvenRate.SAME_RATE * replica.proven() && rate <= replica.capacity(conditions);
+    boolean untried =
+        rate > ProvenRate.SAME_RATE * replica.proven() && rate <= replica.capacity(conditions);
     boolean returned =
         replica.cap().isLifting(replica.now())
             && rate > replica.cap().rate()
@@ -127,7 +130,10 @@ boolean refuted = known.suspicion().isOpen() && !left.isOpen();
     if (replica.trustsUtilization(conditions) || !isConclusive(replica) || !(untried || returned)) {
       return replica;
     }
-    double safe = untried ? Math.max(replica.proven(), ProvenRate.SAFE_UTILIZATION * rate) : Math.max(replica.cap().rate(), ProvenRate.SAFE_UTILIZATION * rate);
+    double safe =
+        untried
+            ? Math.max(replica.proven(), ProvenRate.SAFE_UTILIZATION * rate)
+            : Math.max(replica.cap().rate(), ProvenRate.SAFE_UTILIZATION * rate);
     return replica.failures().suspicion().isConfirmedBy(rate)
         ? replica.limited(rate, safe, false)
         : suspected(replica, safe, knee.queues(window));

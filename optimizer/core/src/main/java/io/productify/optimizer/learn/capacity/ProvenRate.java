@@ -43,7 +43,8 @@ record ProvenRate(ReplicaLoad load, double stretch, long sinceEpochSecond) {
 
   ProvenRate exchange(Checkpoint state) {
     // The first stores kept only a capacity.
-    ReplicaLoad first = state.has("capacity") ? new ReplicaLoad(state.number("capacity", 0), Work.UNKNOWN) : load;
+    ReplicaLoad first =
+        state.has("capacity") ? new ReplicaLoad(state.number("capacity", 0), Work.UNKNOWN) : load;
     return new ProvenRate(
         first.exchange(state),
         state.number("stretch", stretch),

@@ -1,6 +1,5 @@
 package io.productify.optimizer.learn.capacity;
 
-import io.productify.optimizer.learn.latency.Noise;
 import io.productify.optimizer.load.Slowness;
 
 /**
@@ -71,8 +70,10 @@ record RelievedHarm(
       return next;
     }
     // A step may have gone far beyond the knee, and the one before it may have been near.
-    double knee = onset.probedRate > 0 ? Math.min(failed, AllowedLoad.STEP * next.proven()) : failed;
-    double below = higher && !queued() && !onset.severe ? failed / ProvenRate.SAME_RATE : utilization() * knee;
+    double knee =
+        onset.probedRate > 0 ? Math.min(failed, AllowedLoad.STEP * next.proven()) : failed;
+    double below =
+        higher && !queued() && !onset.severe ? failed / ProvenRate.SAME_RATE : utilization() * knee;
     if (isConclusive(failed)) {
       return next.limited(failed, below, onset.severe);
     }
@@ -89,10 +90,15 @@ record RelievedHarm(
    * stated limit, and is unlike the noise of the service.
    */
   private boolean isConclusive(double failed) {
-    
+
     AllowedLoad allowed = replica.allowed(conditions);
-    boolean onTheWay = onset.probedRate > 0 || (allowed.isStated() && allowed.stated() > AllowedLoad.STEP * AllowedLoad.STEP * replica.proven() && (1 + ProvenRate.MARGIN) * offered() > replica.proven());
-    return (replica.failures().suspicion().isConfirmedBy(failed) && !replica.cap().backoff().holds(harm.beginEpochSecond()))
+    boolean onTheWay =
+        onset.probedRate > 0
+            || (allowed.isStated()
+                && allowed.stated() > AllowedLoad.STEP * AllowedLoad.STEP * replica.proven()
+                && (1 + ProvenRate.MARGIN) * offered() > replica.proven());
+    return (replica.failures().suspicion().isConfirmedBy(failed)
+            && !replica.cap().backoff().holds(harm.beginEpochSecond()))
         || (onTheWay && onset.severe && !replica.limit().severe())
         || (onset.probedRate > 0 && replica.isQuiet(queued()));
   }
@@ -100,10 +106,6 @@ record RelievedHarm(
   private double throughput() {
     return collapsed() ? offered() : good();
   }
-
-
-
-
 
   /**
    * Takes the baseline from the replicas of a trial. Responses that are as slow with fewer of them
@@ -128,7 +130,7 @@ record RelievedHarm(
                         : tried,
                     harm,
                     relief));
-    
+
     boolean holdWorkers = helped && next.seconds() > Limit.SAME_SPEED * replica.seconds();
     double enough =
         helped || !conditions.seesOverload() ? relief.rate() : Math.max(harm.rate(), relief.rate());

@@ -24,8 +24,6 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
 
   private static final double PERCENTILE = 99;
 
-
-
   /** The source of a ceiling. */
   public enum Basis {
     TYPED,
@@ -114,6 +112,4 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
   public double percentOf(double someCores) {
     return 100 * someCores / request;
   }
-
-
 }

@@ -230,7 +230,8 @@ public final class CpuWindow {
     return lowest > 0 ? lowest : 0;
   }
 
-  /** Returns the usual cores of a warm replica, with a percentile of its bursts above five minutes.
+  /**
+   * Returns the usual cores of a warm replica, with a percentile of its bursts above five minutes.
    */
   double burstingCores(double percentile) {
     int points = points(BURST_SECONDS);

@@ -57,7 +57,8 @@ public record Saturation(ScaleUpTest test, double triedCores, double fullCores) 
 
     /** Returns it with the replicas that have long run, although some of them report nothing. */
     public Snapshot withAtLeast(int settled) {
-      return new Snapshot(resource, epochSecond, replicas > 0 ? Math.max(replicas, settled) : 0, share, cores);
+      return new Snapshot(
+          resource, epochSecond, replicas > 0 ? Math.max(replicas, settled) : 0, share, cores);
     }
 
     /** Returns it as a reading of some work. */

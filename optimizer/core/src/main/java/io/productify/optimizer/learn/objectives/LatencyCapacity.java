@@ -92,7 +92,10 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
   public static Optional<LatencyCapacity> belowKnee(UsageHistory history, double serviceLevel) {
     PastAnswers answers = new PastAnswers(history, serviceLevel, Optional.empty(), Slowness.KNEE);
     double[] rates = history.column(Usage.REPLICA_RATE).orElse(new double[0]);
-    return Separation.of(rates, point -> answers.at(point) != Verdict.UNKNOWN, point -> answers.at(point) == Verdict.BAD)
+    return Separation.of(
+            rates,
+            point -> answers.at(point) != Verdict.UNKNOWN,
+            point -> answers.at(point) == Verdict.BAD)
         .map(Separation::withRoom);
   }
 
@@ -129,8 +132,10 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
         : this;
   }
 
-  private static Optional<LatencyCapacity> separating(double[] rates, IntPredicate counts, IntPredicate isBad) {
-    return Separation.of(rates, counts, isBad).map(found -> new LatencyCapacity(found.fast[MIN_FAST - 1], Double.isFinite(found.slow)));
+  private static Optional<LatencyCapacity> separating(
+      double[] rates, IntPredicate counts, IntPredicate isBad) {
+    return Separation.of(rates, counts, isBad)
+        .map(found -> new LatencyCapacity(found.fast[MIN_FAST - 1], Double.isFinite(found.slow)));
   }
 
   /**
@@ -142,8 +147,8 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
   private record Separation(double[] fast, double slow) {
 
     /**
-     * Returns the rate of the busiest hours, or a share of the peak if that is more. A peak, as on a
-     * morning or in a deploy, may have been all that the replicas could serve. The single highest
+     * Returns the rate of the busiest hours, or a share of the peak if that is more. A peak, as on
+     * a morning or in a deploy, may have been all that the replicas could serve. The single highest
      * point may be a false sample.
      */
     LatencyCapacity withRoom() {
@@ -151,28 +156,34 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
       return new LatencyCapacity(Math.max(usual, BELOW_PEAK * fast[1]), usual > BELOW_PEAK * slow);
     }
 
-  static Optional<Separation> of(double[] rates, IntPredicate counts, IntPredicate isBad) {
-    List<Integer> descending =
-        IntStream.range(0, rates.length)
-            .filter(point -> rates[point] > 0 && counts.test(point))
-            .boxed()
-            .sorted(
-                Comparator.<Integer>comparingDouble(point -> -rates[point])
-                    .thenComparing(isBad::test))
-            .toList();
-    int surplus = 0;
-    int largest = MIN_SLOW - 1;
-    int aboveLimit = 0;
-    for (int i = 0; i < descending.size(); i++) {
-      surplus += isBad.test(descending.get(i)) ? 1 : -1;
-      if (surplus > largest) {
-        largest = surplus;
-        aboveLimit = i + 1;
+    static Optional<Separation> of(double[] rates, IntPredicate counts, IntPredicate isBad) {
+      List<Integer> descending =
+          IntStream.range(0, rates.length)
+              .filter(point -> rates[point] > 0 && counts.test(point))
+              .boxed()
+              .sorted(
+                  Comparator.<Integer>comparingDouble(point -> -rates[point])
+                      .thenComparing(isBad::test))
+              .toList();
+      int surplus = 0;
+      int largest = MIN_SLOW - 1;
+      int aboveLimit = 0;
+      for (int i = 0; i < descending.size(); i++) {
+        surplus += isBad.test(descending.get(i)) ? 1 : -1;
+        if (surplus > largest) {
+          largest = surplus;
+          aboveLimit = i + 1;
+        }
       }
-    }
-    double[] fast = descending.stream().skip(aboveLimit).filter(point -> !isBad.test(point)).mapToDouble(point -> rates[point]).toArray();
-    double slow = aboveLimit > 0 ? rates[descending.get(aboveLimit - 1)] : Double.POSITIVE_INFINITY;
-    return Optional.of(new Separation(fast, slow)).filter(any -> fast.length >= MIN_FAST);
+      double[] fast =
+          descending.stream()
+              .skip(aboveLimit)
+              .filter(point -> !isBad.test(point))
+              .mapToDouble(point -> rates[point])
+              .toArray();
+      double slow =
+          aboveLimit > 0 ? rates[descending.get(aboveLimit - 1)] : Double.POSITIVE_INFINITY;
+      return Optional.of(new Separation(fast, slow)).filter(any -> fast.length >= MIN_FAST);
     }
   }
 

@@ -35,7 +35,8 @@ public final class Connections {
         medians,
         i ->
             rates[i] >= 0
-                ? new Median().evaluate(Arrays.copyOfRange(rates, Math.max(0, i + 1 - points), i + 1))
+                ? new Median()
+                    .evaluate(Arrays.copyOfRange(rates, Math.max(0, i + 1 - points), i + 1))
                 : rates[i]);
     return new MetricsReading(
         window.with(Series.REQUEST_RATE, medians),

@@ -63,7 +63,9 @@ public record WindowMeans(MetricsWindow window) {
         .orElse(0);
   }
 
-  /** Returns the mean load of two minutes, some time ago; the highest recent one if it is unknown. */
+  /**
+   * Returns the mean load of two minutes, some time ago; the highest recent one if it is unknown.
+   */
   public double earlier(int agoSeconds) {
     double load = peak(PEAK_SECONDS, 0, agoSeconds);
     return load > 0 ? load : peak();

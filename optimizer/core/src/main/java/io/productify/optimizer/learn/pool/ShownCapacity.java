@@ -1,6 +1,5 @@
 package io.productify.optimizer.learn.pool;
 
-import java.util.function.UnaryOperator;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.TimeGrid;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
@@ -245,7 +245,8 @@ public record ShownCapacity(
   public ShownCapacity atMost(double rate) {
     double share = Math.min(1, rate / rate(seconds, 1));
     UnaryOperator<Served> lower = work -> new Served(share * work.rate(), share * work.workers());
-    return new ShownCapacity(peaks.stream().map(lower).toList(), lower.apply(usual), seconds, true, slowEpochSecond);
+    return new ShownCapacity(
+        peaks.stream().map(lower).toList(), lower.apply(usual), seconds, true, slowEpochSecond);
   }
 
   /** Leaves room below the highest peak, because that may have hidden requests. */
@@ -289,7 +290,7 @@ public record ShownCapacity(
     return Math.max(
         Math.max(share * peakRate(atSeconds), usual.rateAt(atSeconds)),
         // A single worker that is half busy cannot have been full.
-Math.min(MEAN_SHARE * peakRate(atSeconds), Slowness.MIN_IN_PROGRESS / atSeconds));
+        Math.min(MEAN_SHARE * peakRate(atSeconds), Slowness.MIN_IN_PROGRESS / atSeconds));
   }
 
   /** Returns that rate for evenly loaded replicas; empty if nothing is shown. */

@@ -49,9 +49,9 @@ public record DemandEstimate(
   private static final double MOST_HELD = 1.25;
 
   /** Demands within this factor are the same. */
-private static final double SAME_DEMAND = 1.1;
+  private static final double SAME_DEMAND = 1.1;
 
-private static final double MOST_FIXED = 0.9;
+  private static final double MOST_FIXED = 0.9;
 
   static DemandEstimate unknown(int key) {
     return new DemandEstimate(key, Usage.NONE, Usage.NONE, FixedUse.NONE, 0, 0, 0, false);
@@ -117,7 +117,10 @@ private static final double MOST_FIXED = 0.9;
         .filter(any -> held > 0);
   }
 
-  /** Returns the demand of the last minutes, as a multiple of that of the last day; 1 unless it is clearly more. */
+  /**
+   * Returns the demand of the last minutes, as a multiple of that of the last day; 1 unless it is
+   * clearly more.
+   */
   public double rise() {
     double rise = held > 0 ? measured() / usualPerRequest() : 1;
     return rise > SAME_DEMAND ? rise : 1;
@@ -125,7 +128,9 @@ private static final double MOST_FIXED = 0.9;
 
   /** Returns the demand of a request without its noise; 0 until it is measured well enough. */
   public double steadyPerRequest() {
-    return usual.requests() >= TELLING_REQUESTS && 5 * usual.seconds() >= RECENT_SECONDS ? rise() * usualPerRequest() : 0;
+    return usual.requests() >= TELLING_REQUESTS && 5 * usual.seconds() >= RECENT_SECONDS
+        ? rise() * usualPerRequest()
+        : 0;
   }
 
   private double measured() {

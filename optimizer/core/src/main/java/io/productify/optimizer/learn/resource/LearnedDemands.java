@@ -48,7 +48,8 @@ public record LearnedDemands(List<DemandEstimate> all, Batching batching) {
 
   /** Tells whether a resource that was measured is missing now. */
   public boolean areInDoubt(long epochSecond) {
-    return all.stream().anyMatch(each -> each.demand().isPresent() && each.seenEpochSecond() != epochSecond);
+    return all.stream()
+        .anyMatch(each -> each.demand().isPresent() && each.seenEpochSecond() != epochSecond);
   }
 
   /** Tells whether a resource was full so lately that the count may still be a doubled one. */

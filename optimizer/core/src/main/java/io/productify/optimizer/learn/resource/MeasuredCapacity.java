@@ -13,11 +13,16 @@ import java.util.function.ToDoubleFunction;
  * @param earlierTarget CPU at the target of the autoscaler that ran before, which is known to work
  * @param fullEpochSecond when a resource was last full; 0 if none has been
  * @param work that of a request by the resources, also by those without a limit
- * @param openSeconds the mean time for which a request stays open, with streams; 0 where an overload
- *     would not show in it
+ * @param openSeconds the mean time for which a request stays open, with streams; 0 where an
+ *     overload would not show in it
  */
 public record MeasuredCapacity(
-    List<Resource> resources, double load, Optional<Resource> earlierTarget, long fullEpochSecond, Work work, double openSeconds) {
+    List<Resource> resources,
+    double load,
+    Optional<Resource> earlierTarget,
+    long fullEpochSecond,
+    Work work,
+    double openSeconds) {
   public static final MeasuredCapacity NONE =
       new MeasuredCapacity(List.of(), 0, Optional.empty(), 0, Work.UNKNOWN, 0);
 
@@ -72,12 +77,14 @@ public record MeasuredCapacity(
   }
 
   /**
-   * Returns the rate at which a replica has some requests open, and uses at most the usual target of
-   * its CPU request, since work may go on after a response. It is 0 unless both are measured.
+   * Returns the rate at which a replica has some requests open, and uses at most the usual target
+   * of its CPU request, since work may go on after a response. It is 0 unless both are measured.
    */
   public double idleRate(double inProgress) {
     double share = work.cpuSeconds() * work.perCore();
-    return share > 0 && openSeconds > 0 ? Math.min(inProgress / openSeconds, Resource.USUAL_TARGET / share) : 0;
+    return share > 0 && openSeconds > 0
+        ? Math.min(inProgress / openSeconds, Resource.USUAL_TARGET / share)
+        : 0;
   }
 
   /** Returns the capacity that the user's limits on resources give; infinite without any. */
@@ -88,7 +95,7 @@ public record MeasuredCapacity(
   }
 
   /** Returns the capacity at the target of the earlier autoscaler; 0 without one. */
-public double earlierCapacity() {
+  public double earlierCapacity() {
     return earlierTarget.map(cpu -> cpu.rateAt(cpu.target())).orElse(0.0);
   }
 

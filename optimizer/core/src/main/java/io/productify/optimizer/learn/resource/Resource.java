@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param name for people, such as {@code CPU} or {@code threads}
  * @param limit the cores or slots of one replica
  * @param used those that are busy now
- * @param target the utilization up to which requests hardly wait, or the one that the user has stated
+ * @param target the utilization up to which requests hardly wait, or the one that the user has
+ *     stated
  * @param ceiling the utilization that no plan exceeds
  * @param stated whether the user has stated the limit. An exported one is only an upper bound,
  *     because something else may fill first
@@ -34,9 +35,9 @@ public record Resource(
   public static final double HIGHEST_UTILIZATION = 0.9;
 
   /** The usual target of an HPA, as a share of the CPU request. */
-public static final double USUAL_TARGET = 0.7;
+  public static final double USUAL_TARGET = 0.7;
 
-/** From this utilization on a resource is full, and may hide a part of the load. */
+  /** From this utilization on a resource is full, and may hide a part of the load. */
   public static final double FULL = 0.95;
 
   /**

@@ -5,9 +5,9 @@ import java.util.function.DoubleBinaryOperator;
 import java.util.stream.DoubleStream;
 
 /**
- * The cost of one request to a replica, in each way in which it is measured. A measure is 0 if it is
- * not known. Multiplied by a rate, it is the load of a replica: its requests in progress, its busy
- * cores, its busy workers, and its rate for each core.
+ * The cost of one request to a replica, in each way in which it is measured. A measure is 0 if it
+ * is not known. Multiplied by a rate, it is the load of a replica: its requests in progress, its
+ * busy cores, its busy workers, and its rate for each core.
  *
  * @param responseSeconds the response time without waiting
  * @param cpuSeconds the time on a core

@@ -57,7 +57,8 @@ record Bookkeeping(
                 own.slow(),
                 lost),
             backfill(shed),
-            beyondMax ? 0 : lost - unavoidable, Math.min(lost, causes.afterAProbe())));
+            beyondMax ? 0 : lost - unavoidable,
+            Math.min(lost, causes.afterAProbe())));
   }
 
   /** Returns the bad requests of the load that is above the capacity of the replicas. */

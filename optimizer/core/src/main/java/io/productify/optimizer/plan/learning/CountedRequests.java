@@ -1,9 +1,9 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.outcomes.Connections;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.learn.objectives.PastCapacity;
+import io.productify.optimizer.learn.outcomes.Connections;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsSource;

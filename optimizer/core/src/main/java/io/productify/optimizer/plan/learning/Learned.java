@@ -253,7 +253,8 @@ public record Learned(
     CapacityLearner stored = new CapacityLearner();
     stored.exchange(document.part("replica"));
     if (!document.has(VERSION)) {
-      stored.migrate(document); }
+      stored.migrate(document);
+    }
     if (document.whole(VERSION, 1) < CURRENT_VERSION) {
       stored.leaveRoom(document.part("replica"));
     }
@@ -272,7 +273,8 @@ public record Learned(
             safety.deaths().exchange(document.part("safety.deaths")),
             safety.memory(),
             Contention.NONE.exchange(document.part("safety.contention")),
-            safety.utilization(), safety.established()),
+            safety.utilization(),
+            safety.established()),
         slowResponses,
         NONE.cpu.exchange(document.part("cpu")),
         NONE.pool.exchange(document.part("pool")),

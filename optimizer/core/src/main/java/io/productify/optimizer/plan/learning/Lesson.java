@@ -78,7 +78,13 @@ public record Lesson(
 
   /** Does the same for floors that a reason names only if no other is as high. */
   Lesson withLast(SafetyState safety, List<Floor> added) {
-    return new Lesson(next.with(safety), need, Stream.concat(floors.stream(), added.stream()).toList(), quality, measurement, remarks);
+    return new Lesson(
+        next.with(safety),
+        need,
+        Stream.concat(floors.stream(), added.stream()).toList(),
+        quality,
+        measurement,
+        remarks);
   }
 
   /** Returns this lesson with the floors that follow from the load and the capacity alone. */

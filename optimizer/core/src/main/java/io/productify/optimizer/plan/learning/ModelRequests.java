@@ -1,6 +1,5 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.headroom.Booking;
@@ -23,6 +22,7 @@ import io.productify.optimizer.plan.reason.ModelReason;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
 import io.productify.optimizer.plan.safety.Floor;
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -94,8 +94,12 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
                   reading.blindSpots());
           MeasuredLoad tokens = lesson.need().work(load);
           return new ScaleUps(context, fleet, learned.safety())
-              .checked(lesson, UtilizationGuard.Reading.of(tokens.latest(), lesson.need().perReplica().orElseThrow()))
-              .withFloorsOfTheLoad(context, fleet.withAtLeastOne(), tokens, Double.POSITIVE_INFINITY);
+              .checked(
+                  lesson,
+                  UtilizationGuard.Reading.of(
+                      tokens.latest(), lesson.need().perReplica().orElseThrow()))
+              .withFloorsOfTheLoad(
+                  context, fleet.withAtLeastOne(), tokens, Double.POSITIVE_INFINITY);
         });
   }
 

@@ -153,7 +153,8 @@ final class PoolLearning {
             .with(survival);
     Trial own = next.full().test().trial();
     return scaleUps.addedTo(
-        scaleUps.checked(lesson, resources.reading(window.load(60), each, next.full().test().isOpen())),
+        scaleUps.checked(
+            lesson, resources.reading(window.load(60), each, next.full().test().isOpen())),
         resources.worseOr(own),
         look.reading(),
         look.sign().hidesRequests() && Trial.mostFail(look.badShare()));
@@ -238,7 +239,10 @@ final class PoolLearning {
 
   /** Returns the capacity that the user vouches for, until replicas were full below it; else 0. */
   private double stated(LearnedPool pool) {
-    double stated = Double.isFinite(measured.statedCapacity()) ? measured.statedCapacity() : Math.min(measured.highestCapacity(), measured.earlierCapacity());
+    double stated =
+        Double.isFinite(measured.statedCapacity())
+            ? measured.statedCapacity()
+            : Math.min(measured.highestCapacity(), measured.earlierCapacity());
     return pool.shown().bounded() ? 0 : stated;
   }
 
@@ -371,7 +375,9 @@ final class PoolLearning {
     BadRequests bad = pool.bad();
     boolean helped = known.full().test().replicas() > 0 && pool.full().test().trial().hasHelped();
     Causes causes =
-        undecided ? Causes.NONE : new Causes(0, bad.refused(), helped ? bad.lost() : 0, 0, 0, false);
+        undecided
+            ? Causes.NONE
+            : new Causes(0, bad.refused(), helped ? bad.lost() : 0, 0, 0, false);
     Optional<Interval> judged =
         newest
             .requests()

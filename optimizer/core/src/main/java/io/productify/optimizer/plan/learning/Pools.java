@@ -45,13 +45,19 @@ record Pools(
   }
 
   /**
-   * Returns the pool that a request holds from its beginning to its end. A gauge of its busy workers
- * comes before the response times, since a response may wait without a worker.
+   * Returns the pool that a request holds from its beginning to its end. A gauge of its busy
+   * workers comes before the response times, since a response may wait without a worker.
    */
   Optional<ResourceUse> workers() {
     Optional<ResourceUse> own =
-        exported.stream().filter(each -> each.holdsRequests() && fits(each)).findAny()
-            .or(() -> load.level(Series.POOL_SIZE).flatMap(size -> byResponseTimes("threads", size)).filter(Pools::fits));
+        exported.stream()
+            .filter(each -> each.holdsRequests() && fits(each))
+            .findAny()
+            .or(
+                () ->
+                    load.level(Series.POOL_SIZE)
+                        .flatMap(size -> byResponseTimes("threads", size))
+                        .filter(Pools::fits));
     if (stated.isEmpty()) {
       return own;
     }

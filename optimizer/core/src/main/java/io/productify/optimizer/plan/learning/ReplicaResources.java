@@ -1,9 +1,5 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.outcomes.WindowMeans;
-import io.productify.optimizer.load.Series;
-import io.productify.optimizer.learn.resource.Work;
-import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.learn.capacity.Conditions;
 import io.productify.optimizer.learn.capacity.Trial;
@@ -13,13 +9,16 @@ import io.productify.optimizer.learn.cpu.LearnedCpu;
 import io.productify.optimizer.learn.cpu.Saturation;
 import io.productify.optimizer.learn.outcomes.Interval;
 import io.productify.optimizer.learn.outcomes.ServingReplicas;
+import io.productify.optimizer.learn.outcomes.WindowMeans;
 import io.productify.optimizer.learn.resource.DemandEstimate;
 import io.productify.optimizer.learn.resource.LearnedDemands;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.learn.resource.Usage;
+import io.productify.optimizer.learn.resource.Work;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.ResourceUse;
+import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.engine.Fleet;
@@ -27,6 +26,7 @@ import io.productify.optimizer.plan.reason.CpuReason;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
 import io.productify.optimizer.plan.safety.Floor;
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -46,8 +46,6 @@ final class ReplicaResources {
 
   /** For this time new replicas may be slow by themselves, and more of them would be too. */
   private static final int COLD_SECONDS = 180;
-
-
 
   /** A request for a plan, with the history of its load. */
   record Asked(PlanningContext context, Fleet fleet, ForecastTask.Past past) {}
@@ -260,11 +258,17 @@ final class ReplicaResources {
         times().requestsPerSecond(),
         limits.earlierTarget(),
         demands.fullEpochSecond(),
-        new Work(0, demands.of(CPU).steadyPerRequest(), demands.of(Pools.WORKERS).steadyPerRequest(), request() > 0 ? 1 / request() : 0),
+        new Work(
+            0,
+            demands.of(CPU).steadyPerRequest(),
+            demands.of(Pools.WORKERS).steadyPerRequest(),
+            request() > 0 ? 1 / request() : 0),
         requests.seesWaiting ? openSeconds() : 0);
   }
 
-  /** A stream adds its whole life to the response time when it closes, which only a long mean shows. */
+  /**
+   * A stream adds its whole life to the response time when it closes, which only a long mean shows.
+   */
   private double openSeconds() {
     return new WindowMeans(requests.window).of(Series.RESPONSE_TIME, Integer.MAX_VALUE);
   }
@@ -277,27 +281,43 @@ final class ReplicaResources {
    */
   UtilizationGuard.Reading reading(double load, double allowedRate, boolean trying) {
     double limit = saturation.limit(cpu);
-    double ceiling = limits().ofCpu().map(each -> each.ceiling() * each.limit()).orElse(cpu.highestShare() * limit);
+    double ceiling =
+        limits()
+            .ofCpu()
+            .map(each -> each.ceiling() * each.limit())
+            .orElse(cpu.highestShare() * limit);
     Stream<UtilizationGuard.Use> ofCpu =
         cpu.warmCores().stream()
-            .mapToObj(cores -> new UtilizationGuard.Use(CPU, cores, cpu.lastingCores(), useAt(allowedRate, CPU), ceiling, limit));
+            .mapToObj(
+                cores ->
+                    new UtilizationGuard.Use(
+                        CPU, cores, cpu.lastingCores(), useAt(allowedRate, CPU), ceiling, limit));
     Stream<UtilizationGuard.Use> ofPools =
         pooled.stream()
-            .map(pool -> new UtilizationGuard.Use(
-                pool.name(),
-                used(pool),
-                lasting(pool) * pool.limit(),
-                useAt(allowedRate, Pools.keyOf(pool)),
-                Resource.HIGHEST_UTILIZATION * pool.limit(),
-                pool.limit()));
+            .map(
+                pool ->
+                    new UtilizationGuard.Use(
+                        pool.name(),
+                        used(pool),
+                        lasting(pool) * pool.limit(),
+                        useAt(allowedRate, Pools.keyOf(pool)),
+                        Resource.HIGHEST_UTILIZATION * pool.limit(),
+                        pool.limit()));
     return new UtilizationGuard.Reading(
-        load, allowedRate, Stream.concat(ofCpu, ofPools).toList(), scaleUps.tests(saturation, trying, requests.unrelieved));
+        load,
+        allowedRate,
+        Stream.concat(ofCpu, ofPools).toList(),
+        scaleUps.tests(saturation, trying, requests.unrelieved));
   }
 
   /** Returns the use of a resource by one replica at a rate; infinite until its demand is known. */
   private double useAt(double rate, String resource) {
-    return demands.of(resource).demand()
-        .map(demand -> rate * demand.perRequest() + demand.fixed() / Math.max(1, asked.fleet.running()))
+    return demands
+        .of(resource)
+        .demand()
+        .map(
+            demand ->
+                rate * demand.perRequest() + demand.fixed() / Math.max(1, asked.fleet.running()))
         .orElse(Double.POSITIVE_INFINITY);
   }
 
@@ -309,8 +329,6 @@ final class ReplicaResources {
   double cpuFactor() {
     return demands.of(CPU).rise();
   }
-
-
 
   /**
    * Returns the replicas for expensive requests that are due; else 0.

@@ -1,9 +1,6 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.load.Series;
-import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.learn.capacity.AllowedLoad;
-import java.util.Objects;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.Causes;
@@ -13,6 +10,7 @@ import io.productify.optimizer.learn.capacity.Probe;
 import io.productify.optimizer.learn.capacity.Sample;
 import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.capacity.Turnover;
+import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.outcomes.Interval;
@@ -23,6 +21,7 @@ import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Outcomes;
+import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.engine.Plan;
@@ -34,6 +33,7 @@ import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.Observation;
 import io.productify.optimizer.plan.safety.Rollback;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
@@ -196,7 +196,8 @@ final class RequestLearning {
     SlowResponses.Finding slow = slowResponses();
     int probe = probe(load, Math.max(knownGood, survival.deaths().floor(load, end)));
     int tried =
-        learner.trialReplicas(parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0, conditions);
+        learner.trialReplicas(
+            parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0, conditions);
     Lesson lesson =
         new Lesson(
                 resources.addedTo(
@@ -217,8 +218,11 @@ final class RequestLearning {
                     parameters,
                     capacity,
                     probe,
-                    means.peak(), means.of(Series.REQUEST_RATE, Probe.PAUSE_SECONDS), learner.keepsMargin(), learner.isLoadInflated() && learner.wasScaleUpIneffective(conditions.objective(), end),
-                    
+                    means.peak(),
+                    means.of(Series.REQUEST_RATE, Probe.PAUSE_SECONDS),
+                    learner.keepsMargin(),
+                    learner.isLoadInflated()
+                        && learner.wasScaleUpIneffective(conditions.objective(), end),
                     context.horizon().answerSteps()
                         + context.orderSteps()
                         + 1
@@ -273,9 +277,16 @@ final class RequestLearning {
                         .or(() -> slow.incident(read.times))
                         .or(resources::incident)))
             .with(survival);
-    double allowed = learner.allowed(conditions).filter(any -> parameters.learnsCapacity()).map(AllowedLoad::rate).orElse(read.times.capacity());
+    double allowed =
+        learner
+            .allowed(conditions)
+            .filter(any -> parameters.learnsCapacity())
+            .map(AllowedLoad::rate)
+            .orElse(read.times.capacity());
     return scaleUps.addedTo(
-        scaleUps.checked(lesson, resources.reading(learner.withoutInflation(means.newestLoad()), allowed, tried > 0)),
+        scaleUps.checked(
+            lesson,
+            resources.reading(learner.withoutInflation(means.newestLoad()), allowed, tried > 0)),
         resources.worseOr(parameters.learnsCapacity() ? learner.concluded() : slow.trial()),
         newest.requests().map(Interval::reading).orElse(Trial.Reading.NONE),
         learner.hasCollapsed());
@@ -283,7 +294,10 @@ final class RequestLearning {
 
   private double usedShare(Optional<Capacity> capacity) {
     return capacity
-        .map(known -> Math.min(learner.usedShare(known.requestsPerSecond(), conditions), known.usedShare()))
+        .map(
+            known ->
+                Math.min(
+                    learner.usedShare(known.requestsPerSecond(), conditions), known.usedShare()))
         .orElse(1.0);
   }
 
@@ -298,7 +312,9 @@ final class RequestLearning {
         .requests()
         .filter(any -> sample.isPresent())
         .ifPresent(
-            each -> learner.begin(recently(each.load()) / Math.max(running, each.fewest()), conditions, end));
+            each ->
+                learner.begin(
+                    recently(each.load()) / Math.max(running, each.fewest()), conditions, end));
     if (newest.requests().isPresent() && sample.isEmpty()) {
       learner.observeNoRequest();
     }
@@ -335,10 +351,13 @@ final class RequestLearning {
         parameters.targetCpuShare());
   }
 
-  /** Returns a load with the noise of the last minutes, which the same replicas will have served. */
+  /**
+   * Returns a load with the noise of the last minutes, which the same replicas will have served.
+   */
   private double recently(double load) {
     return Math.min(
-        Math.max(load, means.peak()) + Probe.chance(load) / 2, (1 + Margin.LEAST_WHILE_LEARNING) * load);
+        Math.max(load, means.peak()) + Probe.chance(load) / 2,
+        (1 + Margin.LEAST_WHILE_LEARNING) * load);
   }
 
   private Turnover turnover(int seconds, int fewest) {
@@ -355,7 +374,10 @@ final class RequestLearning {
   /** Until a sample has begun the learner, each plan makes its own guess. */
   private Optional<Capacity> capacity(double load) {
     CapacityLearner begun = learner.copy();
-    begun.begin( recently(load) / Math.max(1, running - parameters.spareReplicas().within(running)), conditions, end);
+    begun.begin(
+        recently(load) / Math.max(1, running - parameters.spareReplicas().within(running)),
+        conditions,
+        end);
     double most = survival.deaths().cap().at(end);
     return begun.capacity(conditions, most, end).filter(any -> parameters.learnsCapacity());
   }
@@ -402,7 +424,10 @@ final class RequestLearning {
                 running,
                 lowest,
                 parameters.spareReplicas().within(running),
-                means.earlier(Probe.PAUSE_SECONDS), load, means.newestLoad(), means.peak()),
+                means.earlier(Probe.PAUSE_SECONDS),
+                load,
+                means.newestLoad(),
+                means.peak()),
             conditions);
     return steady ? replicas : 0;
   }
@@ -430,9 +455,7 @@ final class RequestLearning {
                             ? 0
                             : read.times.seconds()
                                 / (learner.hasRoom() ? Slowness.FACTOR : resources.cpuFactor()),
-                        each.most() > 0
-                                && !learner.isTrying()
-                                && !learner.isLoadInflated()
+                        each.most() > 0 && !learner.isTrying() && !learner.isLoadInflated()
                             ? newest
                                 .intervals()
                                 .serving()

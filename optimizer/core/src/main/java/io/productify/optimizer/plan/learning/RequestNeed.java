@@ -1,10 +1,10 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.Probe;
 import io.productify.optimizer.learn.headroom.Headroom;
+import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.plan.reason.Sized;
@@ -21,7 +21,6 @@ import java.util.Optional;
  * @param mean the load of the last ten minutes
  * @param keepsMargin whether the knee is known, so that no probe may take the margin of lost
  *     requests
- 
  * @param unrelieved whether many requests fail, and more replicas did not help
  * @param probeSteps the steps until the replicas of the next plan would serve, and a minute more
  * @param looksFull whether replicas that count their own requests do; empty behind a proxy
@@ -30,7 +29,11 @@ public record RequestNeed(
     PlanningParameters parameters,
     Optional<Capacity> capacity,
     int probe,
-    double peak, double mean, boolean keepsMargin, boolean unrelieved, int probeSteps,
+    double peak,
+    double mean,
+    boolean keepsMargin,
+    boolean unrelieved,
+    int probeSteps,
     Optional<Boolean> looksFull)
     implements Need {
 
@@ -62,7 +65,9 @@ public record RequestNeed(
             looksFull.map(headroom.slo()::countedInside).orElse(headroom.slo()));
     // Replicas that serve no more requests may take the connections that the others need.
     return unrelieved
-        ? whole.atMost(step -> (1 + Margin.LEAST_WHILE_LEARNING) * forecast.mean()[step], "the expected load, because more replicas did not help")
+        ? whole.atMost(
+            step -> (1 + Margin.LEAST_WHILE_LEARNING) * forecast.mean()[step],
+            "the expected load, because more replicas did not help")
         : probed(whole, forecast, fleet);
   }
 

@@ -1,16 +1,16 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.cpu.CpuWindow;
-import io.productify.optimizer.learn.cpu.Saturation;
-import java.util.stream.Stream;
-import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.learn.capacity.Allowance;
 import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.learn.cpu.CpuWindow;
+import io.productify.optimizer.learn.cpu.Saturation;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafetyState;
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The rules that the scale-up tests of every kind of load follow in one plan. */
 record ScaleUps(PlanningContext context, Fleet fleet, SafetyState known) {
@@ -44,7 +44,9 @@ record ScaleUps(PlanningContext context, Fleet fleet, SafetyState known) {
 
   /** Returns the newest use of CPU. */
   Saturation.Snapshot use(CpuWindow cpu) {
-    return Saturation.Snapshot.of(cpu).withAtLeast(known.utilization().settledReplicas(fleet.running(), context.now().getEpochSecond()));
+    return Saturation.Snapshot.of(cpu)
+        .withAtLeast(
+            known.utilization().settledReplicas(fleet.running(), context.now().getEpochSecond()));
   }
 
   /** Returns the state of the test against a full resource, and of another one. */
@@ -52,7 +54,9 @@ record ScaleUps(PlanningContext context, Fleet fleet, SafetyState known) {
     if (open || saturation.test().isOpen()) {
       return UtilizationGuard.Tests.OPEN;
     }
-    return ineffective || saturation.test().isPaused(context.now().getEpochSecond()) ? UtilizationGuard.Tests.INEFFECTIVE : UtilizationGuard.Tests.NONE;
+    return ineffective || saturation.test().isPaused(context.now().getEpochSecond())
+        ? UtilizationGuard.Tests.INEFFECTIVE
+        : UtilizationGuard.Tests.NONE;
   }
 
   /** Returns the floor for a count that is being tested. */
@@ -78,12 +82,20 @@ record ScaleUps(PlanningContext context, Fleet fleet, SafetyState known) {
       return lesson;
     }
     UtilizationGuard.Situation now =
-        new UtilizationGuard.Situation(context.now().getEpochSecond(), context.standing(fleet), allowance(), context.startupSeconds());
+        new UtilizationGuard.Situation(
+            context.now().getEpochSecond(),
+            context.standing(fleet),
+            allowance(),
+            context.startupSeconds());
     UtilizationGuard next = known.utilization().after(reading, now);
-    return lesson.withLast(lesson.next().safety().with(next),
+    return lesson.withLast(
+        lesson.next().safety().with(next),
         Stream.concat(
                 Stream.of(next.againstRemovals(reading, now)),
-                next.aboveTheCeiling(reading).map(added -> added.at(floor(added.replicas()))).stream())
+                next
+                    .aboveTheCeiling(reading)
+                    .map(added -> added.at(floor(added.replicas())))
+                    .stream())
             .toList());
   }
 

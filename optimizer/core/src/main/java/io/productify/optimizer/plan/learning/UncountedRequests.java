@@ -1,10 +1,10 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.safety.Floor;
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -24,10 +24,14 @@ record UncountedRequests(PlanningContext asked, Learned learned) implements Load
     return new SlowResponses(asked, times, learned.slowResponses())
         .readCpu(sources.cpuPercent())
         .thenApply(
-            cpu -> (context, fleet, load) -> {
+            cpu ->
+                (context, fleet, load) -> {
                   ScaleUps scaleUps = new ScaleUps(context, fleet, learned.safety());
-                  return scaleUps.checked(lesson(scaleUps, times, cpu), UtilizationGuard.Reading.of(load.latest(), times.capacity()))
-                        .withFloorsOfTheLoad(context, fleet, load, times.capacity());
+                  return scaleUps
+                      .checked(
+                          lesson(scaleUps, times, cpu),
+                          UtilizationGuard.Reading.of(load.latest(), times.capacity()))
+                      .withFloorsOfTheLoad(context, fleet, load, times.capacity());
                 });
   }
 

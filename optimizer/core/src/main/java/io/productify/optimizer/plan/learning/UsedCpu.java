@@ -1,7 +1,5 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.resource.Resource;
-import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.cpu.Ceiling;
@@ -10,6 +8,7 @@ import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.cpu.IdleUse;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
 import io.productify.optimizer.learn.cpu.Saturation;
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricNames;
@@ -22,6 +21,7 @@ import io.productify.optimizer.plan.reason.CpuReason;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
 import io.productify.optimizer.plan.safety.Floor;
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -157,19 +157,35 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
                 List.of(),
                 0,
                 Incident.of(saturation, use, Incident.cpuLimit(saturation.limit(read.cpu), unit))));
-    return scaleUps.addedTo(scaleUps.checked(lesson, measured(read, need.figures(), scaleUps.tests(saturation, false, false))), saturation.test().trial(), use.reading(work), false)
+    return scaleUps
+        .addedTo(
+            scaleUps.checked(
+                lesson, measured(read, need.figures(), scaleUps.tests(saturation, false, false))),
+            saturation.test().trial(),
+            use.reading(work),
+            false)
         .withFloorsOfTheLoad(
             read.context, need.limited(read.fleet), need.work(read.load), Double.POSITIVE_INFINITY);
   }
 
   /** No count brings replicas below a ceiling that their idle use exceeds. */
-  private static UtilizationGuard.Reading measured(Read read, CpuFigures cpu, UtilizationGuard.Tests tests) {
-    double ceiling = cpu.idle() < cpu.ceiling().cores() ? cpu.ceiling().cores() : Double.POSITIVE_INFINITY;
+  private static UtilizationGuard.Reading measured(
+      Read read, CpuFigures cpu, UtilizationGuard.Tests tests) {
+    double ceiling =
+        cpu.idle() < cpu.ceiling().cores() ? cpu.ceiling().cores() : Double.POSITIVE_INFINITY;
     return new UtilizationGuard.Reading(
         read.load.latest(),
         ceiling,
         cpu.each().stream()
-            .mapToObj(cores -> new UtilizationGuard.Use(Resource.CPU, cores, read.cpu.lastingCores(), ceiling, ceiling, cpu.ceiling().limit()))
+            .mapToObj(
+                cores ->
+                    new UtilizationGuard.Use(
+                        Resource.CPU,
+                        cores,
+                        read.cpu.lastingCores(),
+                        ceiling,
+                        ceiling,
+                        cpu.ceiling().limit()))
             .toList(),
         tests);
   }
@@ -181,8 +197,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             context.request().counts().current(), cpu.ready(), context.now().getEpochSecond(), 0);
   }
 
-  private static List<Floor> floors(
-      Read read, LearnedCpu next, ScaleUps scaleUps) {
+  private static List<Floor> floors(Read read, LearnedCpu next, ScaleUps scaleUps) {
     Fleet fleet = read.fleet;
     Saturation.Snapshot use = Saturation.Snapshot.of(read.cpu);
     int full = next.saturation().hidesLoad(use) ? fleet.withPending() : 0;

@@ -78,10 +78,12 @@ public enum Cause {
       "The series of a resource are missing. No count falls until it is [measured](capacity.md#measured-utilization) again, for at most 15 minutes."),
   ABOVE_THE_ALLOWED_LOAD(
       "fewer replicas would exceed their allowed %s now", "",
-      "The forecast or the counted load asks for fewer than [what is measured now](safety-rules.md#two-rules-on-what-is-measured).", "CPU"),
+      "The forecast or the counted load asks for fewer than [what is measured now](safety-rules.md#two-rules-on-what-is-measured).",
+          "CPU"),
   ABOVE_THE_CEILING(
       "the use of %s is above its ceiling", "",
-      "The counted load [does not explain that use](safety-rules.md#two-rules-on-what-is-measured), so replicas are added as by an HPA.", "CPU"),
+      "The counted load [does not explain that use](safety-rules.md#two-rules-on-what-is-measured), so replicas are added as by an HPA.",
+          "CPU"),
   EXPENSIVE_HOUR(
       "requests took more CPU at this time on earlier days",
       "",

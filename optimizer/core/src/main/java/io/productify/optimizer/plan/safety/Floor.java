@@ -80,11 +80,19 @@ public record Floor(int replicas, Correction.Kind kind, Cause cause, String reas
   }
 
   public static Floor ofTheAllowedLoad(int replicas, String measure) {
-    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.ABOVE_THE_ALLOWED_LOAD, Cause.ABOVE_THE_ALLOWED_LOAD.text(measure));
+    return new Floor(
+        replicas,
+        Correction.Kind.REMOVAL,
+        Cause.ABOVE_THE_ALLOWED_LOAD,
+        Cause.ABOVE_THE_ALLOWED_LOAD.text(measure));
   }
 
   public static Floor ofAHighUse(int replicas, String resource) {
-    return new Floor(replicas, Correction.Kind.REMOVAL, Cause.ABOVE_THE_CEILING, Cause.ABOVE_THE_CEILING.text(resource));
+    return new Floor(
+        replicas,
+        Correction.Kind.REMOVAL,
+        Cause.ABOVE_THE_CEILING,
+        Cause.ABOVE_THE_CEILING.text(resource));
   }
 
   /** Returns this floor with another count. */

@@ -15,10 +15,17 @@ public record SafetyState(
     Deaths deaths,
     MemoryByRate memory,
     Contention contention,
-    UtilizationGuard utilization, int established) {
+    UtilizationGuard utilization,
+    int established) {
   public static final SafetyState NONE =
       new SafetyState(
-          Rollback.NONE, VanishedLoad.NONE, Deaths.NONE, MemoryByRate.NONE, Contention.NONE, UtilizationGuard.NONE, 0);
+          Rollback.NONE,
+          VanishedLoad.NONE,
+          Deaths.NONE,
+          MemoryByRate.NONE,
+          Contention.NONE,
+          UtilizationGuard.NONE,
+          0);
 
   public SafetyState with(Rollback next) {
     return new SafetyState(next, vanished, deaths, memory, contention, utilization, established);
@@ -36,9 +43,11 @@ public record SafetyState(
     return new SafetyState(rollback, vanished, deaths, memory, next, utilization, replicas);
   }
 
-  public SafetyState with(UtilizationGuard next) { return new SafetyState(rollback, vanished, deaths, memory, contention, next, established); }
+  public SafetyState with(UtilizationGuard next) {
+    return new SafetyState(rollback, vanished, deaths, memory, contention, next, established);
+  }
 
-/** Notes the lowest count of an answer. */
+  /** Notes the lowest count of an answer. */
   public SafetyState answered(int replicas, long epochSecond) {
     return with(deaths.answered(replicas, epochSecond), memory);
   }

@@ -38,9 +38,9 @@ public record UtilizationGuard(ServingReplicas counts, ScaleUpTest test, int cal
   private static final int LAG_SECONDS = Conditions.SETTLING_SECONDS;
 
   /** A replica that has run for this time serves, even if no series shows it. */
-private static final int SILENT_SECONDS = 240;
+  private static final int SILENT_SECONDS = 240;
 
-private static final int FIRST_PAUSE_SECONDS = 3600;
+  private static final int FIRST_PAUSE_SECONDS = 3600;
 
   /**
    * One resource of a warm replica, in cores or slots.
@@ -103,7 +103,7 @@ private static final int FIRST_PAUSE_SECONDS = 3600;
   /** Takes the newest measurements. */
   public UtilizationGuard after(Reading reading, Situation now) {
     ServingReplicas seen = counts.with(now.allowed.running(), now.epochSecond, SILENT_SECONDS);
-int settled = seen.since(now.epochSecond - LAG_SECONDS).fewest();
+    int settled = seen.since(now.epochSecond - LAG_SECONDS).fewest();
     Optional<Use> fullest = reading.fullest();
     if (fullest.isEmpty()) {
       boolean quiet = reading.tests == Tests.NONE || calm == 0;
@@ -114,8 +114,7 @@ int settled = seen.since(now.epochSecond - LAG_SECONDS).fewest();
       return new UtilizationGuard(seen, test.with(Trial.NONE), before);
     }
     Use use = fullest.get();
-    Trial.Reading newest =
-        new Trial.Reading(now.epochSecond, settled, reading.load, use.lasting);
+    Trial.Reading newest = new Trial.Reading(now.epochSecond, settled, reading.load, use.lasting);
     Trial judged = test.trial().after(newest, 0, LAG_SECONDS + now.startupSeconds);
     if (judged.isOpen()) {
       return new UtilizationGuard(seen, test.with(judged), before);
@@ -139,7 +138,7 @@ int settled = seen.since(now.epochSecond - LAG_SECONDS).fewest();
   public Floor againstRemovals(Reading reading, Situation now) {
     boolean useless = reading.tests == Tests.INEFFECTIVE || test.isPaused(now.epochSecond);
     int lately = counts.since(now.epochSecond - LAG_SECONDS).most();
-Floor highest = kept("load", replicas(reading.load, reading.allowedLoad), now.standing);
+    Floor highest = kept("load", replicas(reading.load, reading.allowedLoad), now.standing);
     for (Use use : reading.uses) {
       int needed = replicas(lately * use.now, Math.min(use.allowed, use.ceiling));
       Floor floor = kept(use.name, useless ? Math.min(calm, needed) : needed, now.standing);

@@ -1,6 +1,5 @@
 package io.productify.optimizer.learn.capacity;
 
-import io.productify.optimizer.learn.resource.Work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
@@ -12,6 +11,7 @@ import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.learn.resource.Work;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -178,7 +178,10 @@ class CapacityLearnerTest {
         new MeasuredCapacity(
             List.of(Resource.of(resource, limit, 0, new Resource.Demand(perRequest, 0))),
             500,
-            Optional.empty(), 0, Work.UNKNOWN, 0);
+            Optional.empty(),
+            0,
+            Work.UNKNOWN,
+            0);
   }
 
   @Test
@@ -193,8 +196,6 @@ class CapacityLearnerTest {
     measure("CPU", 1, 0.02);
     assertThat(capacity()).isEqualTo(45);
   }
-
-
 
   private double unloadedSeconds() {
     return learner
@@ -423,12 +424,16 @@ class CapacityLearnerTest {
     learner.exchange(document.part("replica"));
     learner.migrate(document);
 
-    assertThat(capacity()).isCloseTo(50, within(0.01)); }
+    assertThat(capacity()).isCloseTo(50, within(0.01));
+  }
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({"probe.since 998000, 72", "limit.rate 100, 72", "stretch 1.4, 72", "stretch 1, 90"})
   void aRateOfVersion2GetsRoomIfItMayBeNearSaturation(String line, double rate) {
-    Checkpoint state = Checkpoint.read("unloaded 999000 120 60000 10 50 0 0 0.1\nconcurrency_limit 9\nhighest_rate 90\ncapacity 99\n" + line);
+    Checkpoint state =
+        Checkpoint.read(
+            "unloaded 999000 120 60000 10 50 0 0 0.1\nconcurrency_limit 9\nhighest_rate 90\ncapacity 99\n"
+                + line);
 
     learner.exchange(state);
     learner.leaveRoom(state);

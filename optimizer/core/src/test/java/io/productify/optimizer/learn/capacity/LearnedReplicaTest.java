@@ -1,17 +1,16 @@
 package io.productify.optimizer.learn.capacity;
 
-import java.util.List;
-import io.productify.optimizer.learn.resource.Work;
-import io.productify.optimizer.learn.capacity.RelievedHarm.Onset;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.RelievedHarm.Onset;
 import io.productify.optimizer.learn.latency.Noise;
 import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
-import io.productify.optimizer.load.LatencyObjective;
+import io.productify.optimizer.learn.resource.Work;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,7 +39,9 @@ class LearnedReplicaTest {
         true,
         true,
         true,
-        true, false, new MeasuredCapacity(List.of(), 0, Optional.empty(), 0, work, 0));
+        true,
+        false,
+        new MeasuredCapacity(List.of(), 0, Optional.empty(), 0, work, 0));
   }
 
   @BeforeEach
@@ -72,46 +73,56 @@ class LearnedReplicaTest {
         case "serves", "tests" -> {
           for (int time = 0; time < (numbers.length > 2 ? numbers[2] : 1); time++) {
             Sample window = next(20, numbers[0], numbers[1], 0);
-            replica = new Proof(window, conditions, words[0].equals("tests") ? numbers[0] : 0).update(replica);
+            replica =
+                new Proof(window, conditions, words[0].equals("tests") ? numbers[0] : 0)
+                    .update(replica);
           }
         }
         case "fails", "breaks" -> {
           Sample harm = next(20, numbers[0], numbers[1], numbers[2]);
           Sample relief = next(40, numbers[0] / 2, numbers[3], 0);
-          Onset onset = new Onset(0, words[0].equals("breaks") ? numbers[0] : 0, numbers[1] > 2 * numbers[3]);
+          Onset onset =
+              new Onset(0, words[0].equals("breaks") ? numbers[0] : 0, numbers[1] > 2 * numbers[3]);
           replica = new RelievedHarm(replica, harm, relief, onset, conditions).measured(true);
           replica = new RelievedHarm(replica, harm, relief, onset, conditions).learned();
         }
         case "states" -> {
-          conditions = conditions(new Objective(99.9, Optional.empty(), 7, numbers[0]), conditions.measured().work());
+          conditions =
+              conditions(
+                  new Objective(99.9, Optional.empty(), 7, numbers[0]),
+                  conditions.measured().work());
           replica = replica.afterANewSetting().following(conditions);
         }
         case "uses" -> {
-          conditions = conditions(conditions.objective(), new Work(0, numbers[0] / 1000, 0, 1 / numbers[1]));
+          conditions =
+              conditions(conditions.objective(), new Work(0, numbers[0] / 1000, 0, 1 / numbers[1]));
           play("waits 0");
         }
-        case "waits" -> replica = replica.at(replica.now() + 60 * (long) numbers[0]).following(conditions);
+        case "waits" ->
+            replica = replica.at(replica.now() + 60 * (long) numbers[0]).following(conditions);
         case "restarts" -> {
           Checkpoint saved = new Checkpoint();
           replica.exchange(saved);
-          replica = LearnedReplica.NONE.exchange(Checkpoint.read(saved.text())).following(conditions);
+          replica =
+              LearnedReplica.NONE.exchange(Checkpoint.read(saved.text())).following(conditions);
         }
         default -> throw new IllegalArgumentException(step);
       }
     }
   }
 
-
-
   @ParameterizedTest(name = "{0}")
   @CsvFileSource(resources = "/replica-cases.txt", delimiter = '|')
-  void transitions(String name, String steps, double millis, double proven, double capacity, double allowed) { play(steps);
-
+  void transitions(
+      String name, String steps, double millis, double proven, double capacity, double allowed) {
+    play(steps);
 
     assertThat(1000 * replica.seconds()).as(name).isCloseTo(millis, withinPercentage(0.5));
     assertThat(replica.proven()).as(name).isCloseTo(proven, withinPercentage(0.5));
     assertThat(replica.capacity(conditions)).as(name).isCloseTo(capacity, withinPercentage(0.5));
-assertThat(replica.allowed(conditions).rate()).as(name).isCloseTo(allowed, withinPercentage(0.5));
+    assertThat(replica.allowed(conditions).rate())
+        .as(name)
+        .isCloseTo(allowed, withinPercentage(0.5));
   }
 
   /**
@@ -156,12 +167,6 @@ assertThat(replica.allowed(conditions).rate()).as(name).isCloseTo(allowed, withi
                 .map(baseline -> replica.with(baseline).classify(sample, conditions)))
         .containsExactly(quiet, noisy);
   }
-
-
-
-
-
-
 
   @Test
   void errorsThatMoreReplicasDoNotEndAreUsualUntilFarFewerCome() {
@@ -211,13 +216,12 @@ assertThat(replica.allowed(conditions).rate()).as(name).isCloseTo(allowed, withi
     assertThat(LearnedReplica.of(0, 0.1, 1).hasBegun()).isFalse();
   }
 
-
-
-
-
   /** Twenty replicas have served 280 requests/s. */
   @ParameterizedTest(name = "{0}")
-  @CsvSource(delimiter = '|', textBlock = """
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
           no limit is stated | waits 0 | 10 | 280 | 0
           one is | states 20 | 10 | 280 | 18
           far below it a step is larger | states 100 | 10 | 280 | 13
@@ -226,12 +230,19 @@ assertThat(replica.allowed(conditions).rate()).as(name).isCloseTo(allowed, withi
           a scale-up was ordered lately | states 20 | 9 | 280 | 0
           a step has failed a month ago | states 20; breaks 15.5 2000 30 250; waits 43200 | 10 | 280 | 0
           """)
-  void aProbeApproachesOnlyALimitThatIsStated(String when, String steps, int minutes, double earlier, int replicas) {
+  void aProbeApproachesOnlyALimitThatIsStated(
+      String when, String steps, int minutes, double earlier, int replicas) {
     play(steps);
     Sample served = next(20, 14, 250, 0);
 
-    Probe next = Probe.NONE.paused(replica.now() - 60L * minutes)
-        .next(new Probe.Situation(replica.now(), 20, 1, 0, earlier, 280, 280, 280), Optional.of(served), replica, conditions);
+    Probe next =
+        Probe.NONE
+            .paused(replica.now() - 60L * minutes)
+            .next(
+                new Probe.Situation(replica.now(), 20, 1, 0, earlier, 280, 280, 280),
+                Optional.of(served),
+                replica,
+                conditions);
 
     assertThat(next.replicas()).as(when).isEqualTo(replicas);
   }

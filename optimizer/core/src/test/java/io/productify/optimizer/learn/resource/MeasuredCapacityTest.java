@@ -1,13 +1,13 @@
 package io.productify.optimizer.learn.resource;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MeasuredCapacityTest {
 
@@ -53,8 +53,11 @@ class MeasuredCapacityTest {
     "CPU is not read, 0, 0.01, 0",
     "an overload would not show, 0.001, 0, 0"
   })
-  void aReplicaIsNearlyIdleByItsOpenRequestsAndItsCpu(String when, double cpuSeconds, double openSeconds, double rate) {
-    MeasuredCapacity known = new MeasuredCapacity(List.of(), 90, Optional.empty(), 0, new Work(0, cpuSeconds, 0, 1), openSeconds);
+  void aReplicaIsNearlyIdleByItsOpenRequestsAndItsCpu(
+      String when, double cpuSeconds, double openSeconds, double rate) {
+    MeasuredCapacity known =
+        new MeasuredCapacity(
+            List.of(), 90, Optional.empty(), 0, new Work(0, cpuSeconds, 0, 1), openSeconds);
 
     assertThat(known.idleRate(0.3)).as(when).isCloseTo(rate, within(1e-9));
   }

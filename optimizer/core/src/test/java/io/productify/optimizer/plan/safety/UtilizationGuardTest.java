@@ -15,8 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Ten replicas may each have 100 requests/s and 0.6 cores, and have a ceiling of 0.7 cores. The plan
- * asks for two, so the floors alone set the count.
+ * Ten replicas may each have 100 requests/s and 0.6 cores, and have a ceiling of 0.7 cores. The
+ * plan asks for two, so the floors alone set the count.
  */
 class UtilizationGuardTest {
 

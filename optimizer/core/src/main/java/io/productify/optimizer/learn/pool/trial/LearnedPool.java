@@ -52,10 +52,23 @@ public record LearnedPool(
             && (failed || waited)
             && now.sign() == FullPool.Sign.NONE
             && PoolWindow.exceeds(before.rate() * now.replicas(), now.load());
-    Cap next = lacked ? cap.after(safeRate(now.each()), waited, full.test().trial().before().epochSecond(), now.epochSecond()) : cap;
+    Cap next =
+        lacked
+            ? cap.after(
+                safeRate(now.each()),
+                waited,
+                full.test().trial().before().epochSecond(),
+                now.epochSecond())
+            : cap;
     ShownCapacity known = hid ? left : shown;
     boolean again = lacked && next.isConfirmed();
-    return new LearnedPool(again ? known.atMost(next.rate()) : known, begun, recalled, judged.begun(now), bad, again ? Cap.NONE : next);
+    return new LearnedPool(
+        again ? known.atMost(next.rate()) : known,
+        begun,
+        recalled,
+        judged.begun(now),
+        bad,
+        again ? Cap.NONE : next);
   }
 
   /** A dependency may have recovered by chance, so a cap takes at most half of the capacity. */
