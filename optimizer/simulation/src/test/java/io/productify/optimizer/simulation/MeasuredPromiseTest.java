@@ -121,7 +121,8 @@ class MeasuredPromiseTest {
 
     shop.play("2h");
 
-    assertThat(version.getAsLong() - before).isBetween(2L, 4L);
+    // There are 240 plans, and each of the first few lost requests is saved too.
+ assertThat(version.getAsLong() - before).isBetween(2L, 20L);
   }
 
   @Test

@@ -116,7 +116,7 @@ class MeasuredUtilizationTest {
     Timeline played = on(inside().cpu(new CpuProfile())).start().play("15m");
 
     assertThat(played.counts()).allMatch(count -> count >= 24);
-    assertThat(played.lastDecision().reason()).contains("max_cpu_utilization");
+    assertThat(played.lastDecision().reason()).contains("maxCpuUtilization");
   }
 
   @ParameterizedTest

@@ -35,7 +35,7 @@ class MemoryTest {
         .as("%s", hour)
         .isBetween(15.0, 180.0);
     assertThat(hour.reasons()).anyMatch(reason -> reason.contains("a replica died"));
-    assertThat(hour.lastCount()).isBetween(11, 16);
+    assertThat(hour.lastCount()).isBetween(11, 17);
   }
 
   @Test

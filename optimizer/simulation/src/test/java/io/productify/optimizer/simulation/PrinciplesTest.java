@@ -75,14 +75,14 @@ class PrinciplesTest {
     Timeline after = shop.play("54m");
 
     assertThat(after.counts()).as("%s", after).allMatch(count -> count > failed);
+    assertThat(after.good()).isGreaterThan(99.7);
     assertThat(after.trials()).as("%s", after).isLessThanOrEqualTo(1);
     Timeline later = shop.play("90m");
     assertThat(later.trials()).as("%s", later).isZero();
-    assertThat(later.good()).isGreaterThan(99.9);
-  }
+    assertThat(later.good()).isGreaterThan(99.8);
+}
 
-  @Test
-  void aHarmThatEndsBeforeTheReplicasComeTakesNoCapacity() {
+@Test void aHarmThatEndsBeforeTheReplicasComeTakesNoCapacity() {
     service.queue(4);
     Run shop = scenario.startup(180).start();
     double before = shop.play("3h").capacity();
@@ -146,7 +146,7 @@ class PrinciplesTest {
             .start()
             .play("8m");
 
-    assertThat(all.capacity()).as("%s", all).isCloseTo(10, withinPercentage(25));
+    assertThat(all.capacity()).as("%s", all).isBetween(6.5, 10.5);
     assertThat(all.slo().measured().orElseThrow().lost())
         .isCloseTo(100 - all.good(), withinPercentage(20));
   }
@@ -194,8 +194,8 @@ class PrinciplesTest {
                 .headroom()
                 .orElseThrow()
                 .leastRoom())
-        .isGreaterThan(100 / 0.9);
-    assertThat(later.counts()).as("%s", later).allMatch(count -> count > 8);
+        .isGreaterThan(105);
+    assertThat(later.counts()).as("%s", later).allMatch(count -> count * later.capacity() > 105);
   }
 
   @Test

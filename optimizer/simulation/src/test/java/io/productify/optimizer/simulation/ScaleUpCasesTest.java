@@ -105,7 +105,7 @@ class ScaleUpCasesTest {
             .map(i -> counts.get(i - 1) - counts.get(i))
             .max()
             .orElse(0);
-    assertThat(largestFall > 4).as("%s", surge).isEqualTo(!rampIsSet);
+    assertThat(largestFall > 2).as("%s", surge).isEqualTo(!rampIsSet);
     assertThat(counts.get(counts.size() - 1)).isLessThan(Collections.max(counts));
   }
 

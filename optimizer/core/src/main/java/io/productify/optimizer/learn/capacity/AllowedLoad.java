@@ -12,11 +12,12 @@ package io.productify.optimizer.learn.capacity;
  * </pre>
  *
  * @param served the rate that replicas have served well
+ * @param byATest whether only a scale-down test has shown that rate
  * @param stated the lowest limit of the policy; infinite if it has none
  * @param assumed the rate at the target of the HPA, or that of a nearly idle replica; else 0
  * @param ceiling the rate at which a CPU limit or an exported pool is nearly full; else infinite
  */
-public record AllowedLoad(double served, double stated, double assumed, double ceiling) {
+public record AllowedLoad(double served, boolean byATest, double stated, double assumed, double ceiling) {
 
   /** One scale-down test raises the rate of a replica by this factor. */
   static final double STEP = 1.1;
@@ -37,7 +38,15 @@ public record AllowedLoad(double served, double stated, double assumed, double c
 
   /** Returns it after a higher rate than the served one has failed. */
   AllowedLoad afterAFailure() {
-    return new AllowedLoad(served, stated, assumed, Math.min(ceiling, served));
+    return new AllowedLoad(served, false, stated, assumed, Math.min(ceiling, served));
+  }
+
+  /**
+   * Returns the rate to stay at after a step has made requests wait. Some waiting is expected just
+   * below a stated limit; far below it, the step may have filled the replicas.
+   */
+  double safeAfterWaitingAt(double rate) {
+    return STEP * STEP * rate >= stated ? rate / STEP : ProvenRate.SAFE_UTILIZATION * rate;
   }
 
   /** Returns the highest rate of a scale-down test. */
@@ -50,9 +59,12 @@ public record AllowedLoad(double served, double stated, double assumed, double c
     return STEP * served >= testedRate();
   }
 
-  /** Returns the rate up to which replicas may be removed without a test. */
+  /**
+   * Returns the rate up to which replicas may be removed without a test. Two minutes can go well
+   * even at a full replica, so plans stay one step behind the tests.
+   */
   double checkedRate() {
-    return isReached() ? rate() : served;
+    return isReached() ? rate() : byATest ? served / STEP : served;
   }
 
   /**

@@ -166,7 +166,7 @@ public final class CapacityLearner {
         || (float) weight != (float) slowWeight) {
       shortage = Shortage.NONE;
       window = Sample.NONE;
-      probe = probe.failed(0, probe.sinceEpochSecond());
+      probe = probe.withoutFailure(probe.sinceEpochSecond());
       double first = model.proven() > 0 ? model.trusted() : Math.min(rate, objective.ceiling());
       model =
           LearnedReplica.of(first, conditions.usualSeconds(), epochSecond).following(conditions);
@@ -374,9 +374,9 @@ public final class CapacityLearner {
    */
   private void undoProbe(Sample harm, Conditions conditions) {
     Knee knee = model.knee(conditions.objective());
-    double rate = model.lastLoad() / harm.replicas();
+    
     int before = knee.queues(harm) ? 2 * harm.replicas() : model.lastServed().replicas();
-    probe = probe.failed(rate, harm.endEpochSecond());
+    probe = probe.failed(harm, model.lastLoad());
     window = Sample.NONE;
     shortage =
         Shortage.of(harm, knee, conditions).raisedTo(Math.min(conditions.maxReplicas(), before));
@@ -504,10 +504,11 @@ public final class CapacityLearner {
     long since = shortage.first().endEpochSecond();
     Conditions known = seeing(free ? conditions.withoutARate() : conditions);
     Conclusion conclusion = new Conclusion(shortage, limited, model, known);
-    Conclusion.Result result = conclusion.draw(verdict, probe);
+    probe = probe.unlessASurgeIn(shortage.newest());
+Conclusion.Result result = conclusion.draw(verdict, probe);
     Causes causes =
         probe.failedRate() > 0 ? result.causes().ofAProbe(probe.booked()) : result.causes();
-    probe = probe.failed(0, model.now());
+    probe = probe.withoutFailure(model.now());
 
     model = conclusion.learned().following(conditions);
     concluded = shortage.trial();

@@ -12,6 +12,15 @@ import io.productify.optimizer.learn.Checkpoint;
 record Failures(Suspicion suspicion, Cap cap, Limit limit, boolean timeMatters) {
   static final Failures NONE = new Failures(Suspicion.NONE, Cap.NONE, Limit.NONE, false);
 
+  /** Rates within this factor fail for the same reason. */
+  private static final double SAME_CAUSE = 1.25;
+
+  /** Tells whether a failure is the second: near the suspected rate, or on the way back to it. */
+  boolean isRepeatedAt(double rate) {
+    double lowest = cap.rate() > 0 ? Math.min(cap.rate(), suspicion.rate()) : suspicion.rate();
+    return suspicion.isOpen() && SAME_CAUSE * rate > lowest;
+  }
+
   /** Tells whether something that is not measured may fill first. */
   boolean suggestAHiddenLimit() {
     return suspicion.isOpen() || limit.isKnown();

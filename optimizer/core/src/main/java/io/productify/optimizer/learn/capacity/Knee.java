@@ -153,6 +153,14 @@ record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift
     return stretch(withoutNoise(sample)) > Slowness.KNEE;
   }
 
+  /**
+   * Returns the share of a failed rate that is safe. Requests exceed a latency, or are refused for
+   * lack of a queue, long before a replica is full.
+   */
+  double safeShare(Sample failed) {
+    return objective.latency().isEmpty() && queues(failed) ? ProvenRate.SAFE_UTILIZATION : Slowness.LIGHT_LOAD;
+  }
+
   /** Returns the requests of the excess, unless chance explains them. */
   double lost(Sample sample) {
     return excess(sample) > noise(sample) + SIGNIFICANT * Math.sqrt(driftVariance(sample))

@@ -69,8 +69,7 @@ record LearnedReplica(
         .with(
             new ProvenRate(
                 new ReplicaLoad(rate, Work.UNKNOWN.withResponseSeconds(inProgress)),
-                stretch(),
-                now()),
+                stretch(), now(), false),
             ReplicaLoad.NONE);
   }
 
@@ -149,7 +148,11 @@ record LearnedReplica(
 
   /** Adds a rate that was served well. */
   LearnedReplica proving(double rate) {
-    return rate > proven() ? with(provenRate.proving(rate, work(), now())) : this;
+    return proving(rate, provenRate.byATest());
+  }
+
+  LearnedReplica proving(double rate, boolean inATest) {
+    return rate > proven() ? with(provenRate.proving(rate, work(), now(), inATest)) : this;
   }
 
   LearnedReplica lowered(double rate) {
@@ -172,8 +175,7 @@ record LearnedReplica(
             ? Math.min(NEARLY_IDLE / seconds(), resources.idleRate(NEARLY_IDLE))
             : 0;
     AllowedLoad allowed =
-        new AllowedLoad(
-            proven(),
+        new AllowedLoad(proven(), provenRate.byATest(),
             Math.min(rate, resources.statedCapacity()),
             Math.max(resources.earlierCapacity(), idle),
             Math.min(resources.highestCapacity(), cap().lifted(now())));
@@ -355,7 +357,7 @@ record LearnedReplica(
   /** Plans keep the mean load below a capacity that the user has stated, and near a served one. */
   private boolean isAboveTheCapacity(Sample sample, Conditions conditions) {
     double slack = allowed(conditions).isStated() || isCapped() ? 1 : 1 + ProvenRate.MARGIN;
-    return sureRate(sample) > ProvenRate.SAME_RATE * slack * capacity(conditions);
+    return sureRate(sample) > ProvenRate.SAME_RATE * slack * Math.max(trusted(), capacity(conditions));
   }
 
   /** Returns the rate of a sample without the retries of its errors, and without its chance. */

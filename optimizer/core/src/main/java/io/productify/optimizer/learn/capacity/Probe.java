@@ -30,6 +30,9 @@ public record Probe(
   /** A load that grows by more than this factor ends a probe. */
   private static final double RISE = 1.1;
 
+  /** A load above this multiple of a step's peak is a surge. */
+  private static final double SURGE = 1.25;
+
   /** Far below the allowed load, a step raises the rate by this factor. */
   private static final double LARGE_STEP = 1.5;
 
@@ -72,8 +75,18 @@ public record Probe(
     return replicas > 0 ? peak / replicas : 0;
   }
 
-  Probe failed(double rate, long epochSecond) {
-    return new Probe(0, epochSecond, peak, rate, 0);
+  /** Ends its step in trouble. The step has caused that, unless a surge came with it. */
+  Probe failed(Sample harm, double earlierLoad) {
+    return new Probe(0, harm.endEpochSecond(), peak, earlierLoad / harm.replicas(), 0).unlessASurgeIn(harm);
+  }
+
+  /** Forgets its failure if far more requests are answered than its step was chosen for. */
+  Probe unlessASurgeIn(Sample sample) {
+    return sample.goodRate() * sample.replicas() > SURGE * peak + chance(peak) ? withoutFailure(sinceEpochSecond) : this;
+  }
+
+  Probe withoutFailure(long epochSecond) {
+    return new Probe(0, epochSecond, peak, 0, 0);
   }
 
   Probe booking(double lost) {

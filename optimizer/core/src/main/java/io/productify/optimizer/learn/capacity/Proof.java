@@ -18,8 +18,8 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
   LearnedReplica update(LearnedReplica known) {
     if (madeRequestsWait(known)) {
       double rate = window.rate();
-      return known.isQuiet(true) || known.failures().suspicion().isConfirmedBy(rate)
-          ? known.limited(rate, rate / AllowedLoad.STEP, false)
+      return known.isQuiet(true) || known.failures().isRepeatedAt(rate)
+          ? known.limited(rate, known.allowed(conditions).safeAfterWaitingAt(rate), false)
           : suspected(known, known.proven(), true);
     }
     boolean light = known.isLight(window, conditions);
@@ -86,7 +86,7 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
                 known
                     .with(left, refuted || outgrown ? Cap.NONE : known.cap())
                     .with(known.limit().afterServing(surely)));
-    return conditions.seesOverload() ? next.proving(provenRate(next)) : next;
+    return conditions.seesOverload() ? next.proving(provenRate(next), testedRate > 0) : next;
   }
 
   /**
@@ -115,8 +115,7 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
 
   /**
    * Learns from a window beyond the knee, if plans allow its rate although it is not proven, or a
-   * cap has just let it through. No trial confirms it, so it takes at most a fifth of that rate,
-   * and nothing while utilization tells the limit.
+   * cap has just let it through. No trial confirms it, so it keeps what was served well, and learns nothing while utilization tells the limit.
    */
   LearnedReplica exceeded(LearnedReplica replica) {
     double rate = window.rate();
@@ -130,11 +129,8 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
     if (replica.trustsUtilization(conditions) || !isConclusive(replica) || !(untried || returned)) {
       return replica;
     }
-    double safe =
-        untried
-            ? Math.max(replica.proven(), ProvenRate.SAFE_UTILIZATION * rate)
-            : Math.max(replica.cap().rate(), ProvenRate.SAFE_UTILIZATION * rate);
-    return replica.failures().suspicion().isConfirmedBy(rate)
+    double safe = Math.max(untried ? replica.proven() : replica.cap().rate(), knee.safeShare(window) * rate);
+    return replica.failures().isRepeatedAt(rate)
         ? replica.limited(rate, safe, false)
         : suspected(replica, safe, knee.queues(window));
   }

@@ -64,16 +64,17 @@ record RelievedHarm(
     }
     boolean higher = cause() == Cause.HIGHER_RATE;
     double failed = onset.probedRate > 0 ? onset.probedRate : throughput();
-    double shown = (queued() ? utilization() : Slowness.LIGHT_LOAD) * good();
+    double shown = knee().safeShare(harm) * good();
     LearnedReplica next = higher && conditions.measuresRate() ? replica.proving(shown) : replica;
-    if (higher && onset.probedRate == 0 && failed > replica.allowed(conditions).rate()) {
+    if (higher && onset.probedRate == 0 && failed > (1 + ProvenRate.MARGIN) * replica.allowed(conditions).rate()) {
+ // A surge, and not the noise around a plan.
       return next;
     }
     // A step may have gone far beyond the knee, and the one before it may have been near.
     double knee =
         onset.probedRate > 0 ? Math.min(failed, AllowedLoad.STEP * next.proven()) : failed;
     double below =
-        higher && !queued() && !onset.severe ? failed / ProvenRate.SAME_RATE : utilization() * knee;
+        higher && !queued() && !onset.severe ? failed / ProvenRate.SAME_RATE : knee().safeShare(harm) * knee;
     if (isConclusive(failed)) {
       return next.limited(failed, below, onset.severe);
     }
@@ -97,7 +98,7 @@ record RelievedHarm(
             || (allowed.isStated()
                 && allowed.stated() > AllowedLoad.STEP * AllowedLoad.STEP * replica.proven()
                 && (1 + ProvenRate.MARGIN) * offered() > replica.proven());
-    return (replica.failures().suspicion().isConfirmedBy(failed)
+    return (replica.failures().isRepeatedAt(failed)
             && !replica.cap().backoff().holds(harm.beginEpochSecond()))
         || (onTheWay && onset.severe && !replica.limit().severe())
         || (onset.probedRate > 0 && replica.isQuiet(queued()));
@@ -166,12 +167,7 @@ record RelievedHarm(
     return good() <= relief.rate();
   }
 
-  /** Requests exceed a latency long before a replica is full. */
-  private double utilization() {
-    return conditions.objective().latency().isEmpty()
-        ? ProvenRate.SAFE_UTILIZATION
-        : Slowness.LIGHT_LOAD;
-  }
+  
 
   private boolean wereFull() {
     return queued() && !collapsed();
@@ -185,6 +181,6 @@ record RelievedHarm(
     double idle =
         Math.min(Slowness.MIN_IN_PROGRESS / replica.seconds(), Slowness.LIGHT_LOAD * offered());
     double least = replica.hasServed() && !wereFull() ? replica.trusted() / 2 : 0;
-    return Math.max(Math.max(least, relief.rate()), collapsed() ? idle : utilization() * good());
+    return Math.max(Math.max(least, relief.rate()), collapsed() ? idle : knee().safeShare(harm) * good());
   }
 }

@@ -15,8 +15,7 @@ import java.time.Duration;
 record Suspicion(double rate, boolean severe, long epochSecond, int servedSeconds) {
   static final Suspicion NONE = new Suspicion(0, false, 0, 0);
 
-  /** Rates within this factor fail for the same reason. */
-  private static final double SAME_CAUSE = 1.25;
+  
 
   /** A severe failure is remembered, and must be refuted, for this multiple of the time. */
   private static final int SEVERE_FACTOR = 7;
@@ -25,9 +24,7 @@ record Suspicion(double rate, boolean severe, long epochSecond, int servedSecond
     return rate > 0;
   }
 
-  boolean isConfirmedBy(double failedRate) {
-    return isOpen() && SAME_CAUSE * failedRate > rate;
-  }
+  
 
   /** Returns it after a healthy window. It ends after ten good minutes at its rate, or a day. */
   Suspicion afterServing(Sample window) {

@@ -36,6 +36,11 @@ public record Headroom(
     return changed(step -> Math.min(requestsPerSecond[step], most.applyAsDouble(step)), why);
   }
 
+  /** Returns it with other grounds in each step. */
+  public Headroom because(String why) {
+    return new Headroom(requestsPerSecond, slo, Collections.nCopies(grounds.size(), why), budgetRemark, unservedByDay, leastRoom);
+  }
+
   /** Returns this headroom with at least some requests per second in each step. */
   public Headroom atLeast(IntToDoubleFunction least, String why) {
     return changed(step -> Math.max(requestsPerSecond[step], least.applyAsDouble(step)), why);
