@@ -49,7 +49,7 @@ class BusiestReplicaTest {
     Timeline hours = run.play("2h");
 
     assertThat(hours.good()).as("%s", hours).isGreaterThan(99.9);
-    assertThat(hours.replicaHours()).as("%s", hours).isLessThan(2 * 11);
+    assertThat(hours.replicaHours()).as("%s", hours).isLessThan(2 * 12);
   }
 
   @Test

@@ -172,7 +172,7 @@ class LastingHarmTest {
   @Test
   @Tag("slow")
   void aDependencyThatRecoversRestoresTheCapacityAtOnce() {
-    Run shop = new Scenario().start();
+    Run shop = new Scenario().loadTested().start();
     double before = shop.play("1h").capacity();
 
     assertThat(shop.play("30m", SLOW_DEPENDENCY.of(0.25).lasting("30m")).capacity())

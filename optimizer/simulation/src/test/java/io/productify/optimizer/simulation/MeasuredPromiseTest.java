@@ -122,7 +122,7 @@ class MeasuredPromiseTest {
     shop.play("2h");
 
     // There are 240 plans, and each of the first few lost requests is saved too.
- assertThat(version.getAsLong() - before).isBetween(2L, 20L);
+    assertThat(version.getAsLong() - before).isBetween(2L, 20L);
   }
 
   @Test

@@ -120,14 +120,11 @@ class NoiseTest {
     assertThat(first.counts()).as("%s", first).isSortedAccordingTo(Comparator.reverseOrder());
   }
 
-  /**
-   * The burst spends the error budget, which asks for a margin. The minimum keeps probes from
-   * failing.
-   */
+  /** The burst comes in a scale-down test, and spends the error budget. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   @Tag("slow")
-  void theMarginOfEarlierLossesUndoesNoProbeThatSucceeded(long seed) {
+  void aSurgeInAScaleDownTestIsNotTakenForItsFailure(long seed) {
     Run run =
         new Scenario()
             .seed(seed)
@@ -140,9 +137,7 @@ class NoiseTest {
 
     Timeline later = run.play("150m");
 
-    assertThat(later.reasons())
-        .as("%s", later)
-        .anyMatch(reason -> reason.contains(RequestNeed.PROBING));
-    assertThat(later.counts()).as("%s", later).isSortedAccordingTo(Comparator.reverseOrder());
+    assertThat(later.capacity()).as("%s", later).isGreaterThan(11.5);
+    assertThat(later.slo().measured().orElseThrow().lostAfterTests()).isLessThan(0.01);
   }
 }

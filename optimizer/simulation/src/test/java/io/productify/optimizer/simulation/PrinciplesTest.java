@@ -80,9 +80,10 @@ class PrinciplesTest {
     Timeline later = shop.play("90m");
     assertThat(later.trials()).as("%s", later).isZero();
     assertThat(later.good()).isGreaterThan(99.8);
-}
+  }
 
-@Test void aHarmThatEndsBeforeTheReplicasComeTakesNoCapacity() {
+  @Test
+  void aHarmThatEndsBeforeTheReplicasComeTakesNoCapacity() {
     service.queue(4);
     Run shop = scenario.startup(180).start();
     double before = shop.play("3h").capacity();

@@ -32,7 +32,7 @@ class ScaleUpCasesTest {
     Scenario scenario() {
       Scenario usual = new Scenario().onKubernetes().load(second -> 60).history("20m");
       return switch (this) {
-        case PROXY -> usual;
+        case PROXY -> usual.loadTested();
         case INSIDE -> usual.service(new ServiceProfile().countsInside());
         case POOL -> usual.service(new ServiceProfile().countsInside().exportsPoolSize(true));
         case CONFIGURED ->

@@ -17,7 +17,8 @@ package io.productify.optimizer.learn.capacity;
  * @param assumed the rate at the target of the HPA, or that of a nearly idle replica; else 0
  * @param ceiling the rate at which a CPU limit or an exported pool is nearly full; else infinite
  */
-public record AllowedLoad(double served, boolean byATest, double stated, double assumed, double ceiling) {
+public record AllowedLoad(
+    double served, boolean byATest, double stated, double assumed, double ceiling) {
 
   /** One scale-down test raises the rate of a replica by this factor. */
   static final double STEP = 1.1;

@@ -235,11 +235,23 @@ record Baseline(
         : counted;
   }
 
+  /** Learns the usual errors from a window without harm. */
+  Baseline afterErrors(Sample window, boolean light, Objective objective) {
+    return new Baseline(
+        unloaded.after(window, light, objective),
+        light ? drift.afterRoom(window, Unloaded.WEIGHT) : drift,
+        hours,
+        noise,
+        epochSecond,
+        harmSeconds,
+        fasterSeconds);
+  }
+
   /**
-   * Learns from a window without harm. A slower one may have waiting in it, so it counts only at a
-   * light load.
+   * Learns the time from a window without harm. A slower one may have waiting in it, so it counts
+   * only at a light load.
    */
-  Baseline after(Sample window, Sample last, boolean light, Objective objective) {
+  Baseline after(Sample window, Sample last, boolean light) {
     double seen = window.responseSeconds();
     boolean farFaster =
         seen * noise.factor(2) * (1 + FAR_FASTER + Knee.SIGNIFICANT / Math.sqrt(window.requests()))
@@ -257,14 +269,7 @@ record Baseline(
                 MOST_CHANGES * Math.abs(Math.log(seen / last.responseSeconds()))));
     UsualHours measured =
         light || seen < seconds() ? hours.withDeviation(deviation, epochSecond) : hours;
-    return new Baseline(
-            unloaded.after(window, light, objective),
-            light ? drift.afterRoom(window, Unloaded.WEIGHT) : drift,
-            hours,
-            noise,
-            epochSecond,
-            harmSeconds,
-            faster)
+    return new Baseline(unloaded, drift, hours, noise, epochSecond, harmSeconds, faster)
         .with(measured.withSeconds(next, epochSecond))
         .withSeconds(next)
         .withHarmSeconds(harmSeconds - NOISY_SHARE * window.seconds());

@@ -374,7 +374,7 @@ public final class CapacityLearner {
    */
   private void undoProbe(Sample harm, Conditions conditions) {
     Knee knee = model.knee(conditions.objective());
-    
+
     int before = knee.queues(harm) ? 2 * harm.replicas() : model.lastServed().replicas();
     probe = probe.failed(harm, model.lastLoad());
     window = Sample.NONE;
@@ -505,7 +505,7 @@ public final class CapacityLearner {
     Conditions known = seeing(free ? conditions.withoutARate() : conditions);
     Conclusion conclusion = new Conclusion(shortage, limited, model, known);
     probe = probe.unlessASurgeIn(shortage.newest());
-Conclusion.Result result = conclusion.draw(verdict, probe);
+    Conclusion.Result result = conclusion.draw(verdict, probe);
     Causes causes =
         probe.failedRate() > 0 ? result.causes().ofAProbe(probe.booked()) : result.causes();
     probe = probe.withoutFailure(model.now());

@@ -12,13 +12,12 @@ import io.productify.optimizer.learn.Checkpoint;
 record Failures(Suspicion suspicion, Cap cap, Limit limit, boolean timeMatters) {
   static final Failures NONE = new Failures(Suspicion.NONE, Cap.NONE, Limit.NONE, false);
 
-  /** Rates within this factor fail for the same reason. */
-  private static final double SAME_CAUSE = 1.25;
-
   /** Tells whether a failure is the second: near the suspected rate, or on the way back to it. */
   boolean isRepeatedAt(double rate) {
-    double lowest = cap.rate() > 0 ? Math.min(cap.rate(), suspicion.rate()) : suspicion.rate();
-    return suspicion.isOpen() && SAME_CAUSE * rate > lowest;
+    return suspicion.isOpen()
+        && !suspicion.atAnyRate()
+        && (Suspicion.SAME_CAUSE * rate > suspicion.rate()
+            || (cap.rate() > 0 && rate > AllowedLoad.STEP * cap.rate()));
   }
 
   /** Tells whether something that is not measured may fill first. */

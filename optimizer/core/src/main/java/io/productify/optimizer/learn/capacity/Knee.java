@@ -158,7 +158,9 @@ record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift
    * lack of a queue, long before a replica is full.
    */
   double safeShare(Sample failed) {
-    return objective.latency().isEmpty() && queues(failed) ? ProvenRate.SAFE_UTILIZATION : Slowness.LIGHT_LOAD;
+    return objective.latency().isEmpty() && queues(failed)
+        ? ProvenRate.SAFE_UTILIZATION
+        : Slowness.LIGHT_LOAD;
   }
 
   /** Returns the requests of the excess, unless chance explains them. */

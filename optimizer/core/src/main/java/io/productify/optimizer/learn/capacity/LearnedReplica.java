@@ -69,7 +69,9 @@ record LearnedReplica(
         .with(
             new ProvenRate(
                 new ReplicaLoad(rate, Work.UNKNOWN.withResponseSeconds(inProgress)),
-                stretch(), now(), false),
+                stretch(),
+                now(),
+                false),
             ReplicaLoad.NONE);
   }
 
@@ -129,13 +131,30 @@ record LearnedReplica(
 
   /** Keeps plans at a safe rate below one that has failed. */
   LearnedReplica limited(double rate, double safe, boolean severe) {
+    boolean untried = rate > provenRate.load().rate();
     double usual =
         baseline.usualSeconds() > 0 ? Math.min(seconds(), baseline.usualSeconds()) : seconds();
     // Only a higher rate than ever was served is too much at the usual response time too.
-    Work request =
-        measured.withResponseSeconds(rate > provenRate.load().rate() ? usual : seconds());
+    Work request = measured.withResponseSeconds(untried ? usual : seconds());
+
+    double share = (untried ? 1 : Math.min(1, safe / proven())) * limit().share();
     return lowered(safe)
-        .with(failures.with(Suspicion.NONE, Cap.NONE).with(new Limit(rate, request, severe)));
+        .with(
+            failures
+                .with(Suspicion.NONE, Cap.NONE)
+                .with(new Limit(rate, request, severe, share, now())));
+  }
+
+  /** Takes a limit that may have ended. Its end restores what replicas had served before it. */
+  LearnedReplica withLimit(Limit next) {
+    double factor = next.isKnown() ? 1 : 1 / limit().share();
+    return with(provenRate.with(provenRate.load().times(factor))).with(failures.with(next));
+  }
+
+  /** Ends a limit whose trouble has come again far below it. */
+  LearnedReplica afterCoincidences() {
+    return withLimit(Limit.NONE)
+        .suspecting(new Suspicion(limit().rate(), false, now(), 0, true), Cap.NONE);
   }
 
   /** Ends what was proven at longer response times than some, because those hold workers. */
@@ -175,7 +194,9 @@ record LearnedReplica(
             ? Math.min(NEARLY_IDLE / seconds(), resources.idleRate(NEARLY_IDLE))
             : 0;
     AllowedLoad allowed =
-        new AllowedLoad(proven(), provenRate.byATest(),
+        new AllowedLoad(
+            proven(),
+            provenRate.byATest(),
             Math.min(rate, resources.statedCapacity()),
             Math.max(resources.earlierCapacity(), idle),
             Math.min(resources.highestCapacity(), cap().lifted(now())));
@@ -235,36 +256,42 @@ record LearnedReplica(
         near.withResponseSeconds(
             baseline.noise().factor(2) * Math.max(seconds(), baseline.usualSeconds()));
     return new LearnedReplica(
-        baseline,
-        provenRate.with(proven.withSeconds(Math.max(kept, proven.seconds())).completedBy(request)),
-        limit.withSeconds(Math.max(kept, limit.seconds())).completedBy(request),
-        failures.with(limit().at(slowest)),
-        lastServed,
-        near);
+            baseline,
+            provenRate.with(
+                proven.withSeconds(Math.max(kept, proven.seconds())).completedBy(request)),
+            limit.withSeconds(Math.max(kept, limit.seconds())).completedBy(request),
+            failures,
+            lastServed,
+            near)
+        .withLimit(limit().at(slowest));
   }
 
   /**
-   * Tells whether a window shows the unloaded time, because its rate is too light for a queue, or
-   * no higher one is ever planned. While another limit may come first, utilization tells that only
-   * near the rates of the baseline.
+   * Tells whether the rate of a window is too light for a queue. While another limit may come
+   * first, utilization tells that only near the rates of the baseline.
    */
   boolean isLight(Sample window, Conditions conditions) {
     if (!conditions.setsCapacity()) {
       return hadRoomFor(window, conditions) || isLight(window);
     }
-    AllowedLoad allowed = allowed(conditions);
-    boolean usual =
-        !allowed.isStated()
-            && allowed.rate() <= proven()
-            && window.rate() <= trusted()
-            && !hasSeenTheKnee()
-            && !failures.suspicion().isOpen();
+
     boolean byUtilization =
         isBoundByAResource(conditions)
             && (Double.isFinite(conditions.measured().statedCapacity())
                 || baseline.unloaded().covers(window))
             && window.rate() <= Slowness.LIGHT_LOAD * conditions.measured().targetRate();
-    return usual || byUtilization || isLight(window);
+    return byUtilization || isLight(window);
+  }
+
+  /** Tells whether a window has a rate that was always served, and no higher one is planned. */
+  boolean hasTheUsualRate(Sample window, Conditions conditions) {
+    AllowedLoad allowed = allowed(conditions);
+    return conditions.setsCapacity()
+        && !allowed.isStated()
+        && allowed.rate() <= proven()
+        && window.rate() <= trusted()
+        && !hasSeenTheKnee()
+        && !failures.suspicion().isOpen();
   }
 
   long now() {
@@ -357,7 +384,8 @@ record LearnedReplica(
   /** Plans keep the mean load below a capacity that the user has stated, and near a served one. */
   private boolean isAboveTheCapacity(Sample sample, Conditions conditions) {
     double slack = allowed(conditions).isStated() || isCapped() ? 1 : 1 + ProvenRate.MARGIN;
-    return sureRate(sample) > ProvenRate.SAME_RATE * slack * Math.max(trusted(), capacity(conditions));
+    return sureRate(sample)
+        > ProvenRate.SAME_RATE * slack * Math.max(trusted(), capacity(conditions));
   }
 
   /** Returns the rate of a sample without the retries of its errors, and without its chance. */

@@ -77,12 +77,15 @@ public record Probe(
 
   /** Ends its step in trouble. The step has caused that, unless a surge came with it. */
   Probe failed(Sample harm, double earlierLoad) {
-    return new Probe(0, harm.endEpochSecond(), peak, earlierLoad / harm.replicas(), 0).unlessASurgeIn(harm);
+    return new Probe(0, harm.endEpochSecond(), peak, earlierLoad / harm.replicas(), 0)
+        .unlessASurgeIn(harm);
   }
 
   /** Forgets its failure if far more requests are answered than its step was chosen for. */
   Probe unlessASurgeIn(Sample sample) {
-    return sample.goodRate() * sample.replicas() > SURGE * peak + chance(peak) ? withoutFailure(sinceEpochSecond) : this;
+    return sample.goodRate() * sample.replicas() > SURGE * peak + chance(peak)
+        ? withoutFailure(sinceEpochSecond)
+        : this;
   }
 
   Probe withoutFailure(long epochSecond) {
@@ -127,6 +130,13 @@ public record Probe(
     Suspicion suspicion = model.failures().suspicion();
     boolean waits =
         model.knee(conditions.objective()).stretch(served) > LearnedReplica.CLEAR_WAITING;
+
+    if (next == replicas
+        && !allowed.isReached()
+        && now.peak / next > ProvenRate.SAME_RATE * model.proven()) {
+      // The load has not come near the peak that this step was chosen for.
+      return this;
+    }
     return allowed.isReached()
             || next >= now.running
             || load / next <= ProvenRate.SAME_RATE * model.proven()

@@ -23,12 +23,16 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
           : suspected(known, known.proven(), true);
     }
     boolean light = known.isLight(window, conditions);
+    boolean usual = light || known.hasTheUsualRate(window, conditions);
     LearnedReplica replica =
         known.measured(
-            known.baseline().after(window, known.lastServed(), light, conditions.objective()));
+            known
+                .baseline()
+                .after(window, known.lastServed(), usual)
+                .afterErrors(window, light, conditions.objective()));
     return switch (replica.classify(window, conditions)) {
       case HEALTHY ->
-          served(replica.with(replica.provenRate().withStretch(stretch(replica, light))));
+          served(replica.with(replica.provenRate().withStretch(stretch(replica, usual))));
       case BEYOND_THE_KNEE, HARM -> exceeded(replica);
       case UNSURE, NOISE -> replica;
     };
@@ -51,7 +55,7 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
 
   private LearnedReplica suspected(LearnedReplica replica, double safe, boolean full) {
     return replica.suspecting(
-        new Suspicion(window.rate(), false, replica.now(), 0),
+        replica.failures().suspicion().at(window.rate(), false, replica.now()),
         replica.cap().after(safe, full, replica.now(), replica.now()));
   }
 
@@ -82,10 +86,8 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
     LearnedReplica next =
         replica
             .afterServing(window)
-            .with(
-                known
-                    .with(left, refuted || outgrown ? Cap.NONE : known.cap())
-                    .with(known.limit().afterServing(surely)));
+            .with(known.with(left, refuted || outgrown ? Cap.NONE : known.cap()))
+            .withLimit(known.limit().afterServing(surely));
     return conditions.seesOverload() ? next.proving(provenRate(next), testedRate > 0) : next;
   }
 
@@ -115,7 +117,8 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
 
   /**
    * Learns from a window beyond the knee, if plans allow its rate although it is not proven, or a
-   * cap has just let it through. No trial confirms it, so it keeps what was served well, and learns nothing while utilization tells the limit.
+   * cap has just let it through. No trial confirms it, so it keeps what was served well, and learns
+   * nothing while utilization tells the limit.
    */
   LearnedReplica exceeded(LearnedReplica replica) {
     double rate = window.rate();
@@ -129,7 +132,8 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
     if (replica.trustsUtilization(conditions) || !isConclusive(replica) || !(untried || returned)) {
       return replica;
     }
-    double safe = Math.max(untried ? replica.proven() : replica.cap().rate(), knee.safeShare(window) * rate);
+    double safe =
+        Math.max(untried ? replica.proven() : replica.cap().rate(), knee.safeShare(window) * rate);
     return replica.failures().isRepeatedAt(rate)
         ? replica.limited(rate, safe, false)
         : suspected(replica, safe, knee.queues(window));

@@ -49,6 +49,7 @@ record ProvenRate(ReplicaLoad load, double stretch, long sinceEpochSecond, boole
     return new ProvenRate(
         first.exchange(state),
         state.number("stretch", stretch),
-        state.whole("since", sinceEpochSecond), state.flag("by_a_test", byATest));
+        state.whole("since", sinceEpochSecond),
+        state.flag("by_a_test", byATest));
   }
 }

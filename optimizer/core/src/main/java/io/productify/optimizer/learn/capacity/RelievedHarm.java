@@ -62,27 +62,37 @@ record RelievedHarm(
     if (cause() == Cause.ELSEWHERE || conditions.measured().wasFullSince(harm.beginEpochSecond())) {
       return replica;
     }
+    if (replica.limit().isKnown() && !onset.severe && harm.refused() == 0) {
+      // Such trouble has not ended below the limit, so it does not come with the rate.
+      return replica.limit().isInDoubt(replica.now()) ? replica.afterCoincidences() : replica;
+    }
     boolean higher = cause() == Cause.HIGHER_RATE;
     double failed = onset.probedRate > 0 ? onset.probedRate : throughput();
     double shown = knee().safeShare(harm) * good();
     LearnedReplica next = higher && conditions.measuresRate() ? replica.proving(shown) : replica;
-    if (higher && onset.probedRate == 0 && failed > (1 + ProvenRate.MARGIN) * replica.allowed(conditions).rate()) {
- // A surge, and not the noise around a plan.
+    if (higher
+        && onset.probedRate == 0
+        && failed > (1 + ProvenRate.MARGIN) * replica.allowed(conditions).rate()) {
+      // A surge, and not the noise around a plan.
       return next;
     }
     // A step may have gone far beyond the knee, and the one before it may have been near.
     double knee =
         onset.probedRate > 0 ? Math.min(failed, AllowedLoad.STEP * next.proven()) : failed;
     double below =
-        higher && !queued() && !onset.severe ? failed / ProvenRate.SAME_RATE : knee().safeShare(harm) * knee;
+        higher && !queued() && !onset.severe
+            ? failed / ProvenRate.SAME_RATE
+            : knee().safeShare(harm) * knee;
     if (isConclusive(failed)) {
-      return next.limited(failed, below, onset.severe);
+      // Replicas have served well at the cap since the first failure.
+      double capped = next.cap().rate() < failed && !onset.severe ? next.cap().rate() : 0;
+      return next.limited(failed, Math.max(below, capped), onset.severe);
     }
     // Until a window was healthy, the proven rate is only a guess.
     double safe = Math.min(next.proven(), higher ? below : safe());
     return (next.hasServed() ? next : next.lowered(safe))
         .suspecting(
-            new Suspicion(failed, onset.severe, next.now(), 0),
+            next.failures().suspicion().at(failed, onset.severe, next.now()),
             next.cap().after(safe, wereFull(), harm.beginEpochSecond(), next.now()));
   }
 
@@ -167,8 +177,6 @@ record RelievedHarm(
     return good() <= relief.rate();
   }
 
-  
-
   private boolean wereFull() {
     return queued() && !collapsed();
   }
@@ -181,6 +189,7 @@ record RelievedHarm(
     double idle =
         Math.min(Slowness.MIN_IN_PROGRESS / replica.seconds(), Slowness.LIGHT_LOAD * offered());
     double least = replica.hasServed() && !wereFull() ? replica.trusted() / 2 : 0;
-    return Math.max(Math.max(least, relief.rate()), collapsed() ? idle : knee().safeShare(harm) * good());
+    return Math.max(
+        Math.max(least, relief.rate()), collapsed() ? idle : knee().safeShare(harm) * good());
   }
 }

@@ -11,30 +11,42 @@ import java.time.Duration;
  * @param rate 0 if none is suspected
  * @param severe whether requests have both waited and failed
  * @param servedSeconds for how long replicas have since served that rate well
+ * @param atAnyRate whether the trouble has also come far below that rate, so that no repetition
+ *     confirms it
  */
-record Suspicion(double rate, boolean severe, long epochSecond, int servedSeconds) {
-  static final Suspicion NONE = new Suspicion(0, false, 0, 0);
+record Suspicion(
+    double rate, boolean severe, long epochSecond, int servedSeconds, boolean atAnyRate) {
+  static final Suspicion NONE = new Suspicion(0, false, 0, 0, false);
 
-  
+  /** Rates within this factor fail for the same reason. */
+  static final double SAME_CAUSE = 1.25;
 
   /** A severe failure is remembered, and must be refuted, for this multiple of the time. */
   private static final int SEVERE_FACTOR = 7;
+
+  /** Returns it after a further failure. */
+  Suspicion at(double failedRate, boolean isSevere, long now) {
+    return new Suspicion(failedRate, isSevere, now, 0, atAnyRate);
+  }
 
   boolean isOpen() {
     return rate > 0;
   }
 
-  
-
-  /** Returns it after a healthy window. It ends after ten good minutes at its rate, or a day. */
+  /**
+   * Returns it after a healthy window. It ends at a far higher rate, after ten good minutes at its
+   * own, or after a day.
+   */
   Suspicion afterServing(Sample window) {
     int factor = severe ? SEVERE_FACTOR : 1;
     int served =
         servedSeconds + (ProvenRate.SAME_RATE * window.rate() >= rate ? window.seconds() : 0);
     long age = Math.abs(window.endEpochSecond() - epochSecond);
-    return served >= factor * Knee.LASTING_SECONDS || age > Duration.ofDays(factor).toSeconds()
+    return window.rate() > SAME_CAUSE * rate
+            || served >= factor * Knee.LASTING_SECONDS
+            || age > Duration.ofDays(factor).toSeconds()
         ? NONE
-        : new Suspicion(rate, severe, epochSecond, served);
+        : new Suspicion(rate, severe, epochSecond, served, atAnyRate);
   }
 
   Suspicion exchange(Checkpoint state) {
@@ -42,6 +54,7 @@ record Suspicion(double rate, boolean severe, long epochSecond, int servedSecond
         state.number("rate", rate),
         state.flag("severe", severe),
         state.whole("since", epochSecond),
-        (int) state.whole("served_seconds", servedSeconds));
+        (int) state.whole("served_seconds", servedSeconds),
+        state.flag("at_any_rate", atAnyRate));
   }
 }

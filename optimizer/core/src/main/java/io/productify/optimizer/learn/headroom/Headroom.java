@@ -38,7 +38,13 @@ public record Headroom(
 
   /** Returns it with other grounds in each step. */
   public Headroom because(String why) {
-    return new Headroom(requestsPerSecond, slo, Collections.nCopies(grounds.size(), why), budgetRemark, unservedByDay, leastRoom);
+    return new Headroom(
+        requestsPerSecond,
+        slo,
+        Collections.nCopies(grounds.size(), why),
+        budgetRemark,
+        unservedByDay,
+        leastRoom);
   }
 
   /** Returns this headroom with at least some requests per second in each step. */

@@ -91,9 +91,11 @@ public record RequestNeed(
         Math.max(
             Math.max(1, probe - spare),
             keepsMargin ? (int) Math.ceil(headroom.leastRoom() / each) : 0);
-    String why = "%s whether %d replicas are enough".formatted(PROBING, Math.max(probe, count + spare));
+    String why =
+        "%s whether %d replicas are enough".formatted(PROBING, Math.max(probe, count + spare));
     // A test is named also where the headroom needs no more replicas than it.
-    return headroom.atMost(count * each, why).because(why);
+    Headroom lowered = headroom.atMost(count * each, why);
+    return count + spare <= probe ? lowered.because(why) : lowered;
   }
 
   private int serving(Fleet fleet) {
