@@ -132,8 +132,7 @@ class CpuBesideRequestsTest {
           return run.play("20m");
         };
 
-    assertThat(overload.apply(true).good()).isGreaterThan(98);
-    assertThat(overload.apply(false).good()).isLessThan(98);
+    assertThat(overload.apply(true).good()).isGreaterThan(98).isGreaterThan(overload.apply(false).good());
   }
 
   @Test

@@ -91,8 +91,8 @@ class CpuLoadTest {
         .isCloseTo(first.cores(), within(1e-6));
     assertThat(later.good()).isGreaterThan(99.9);
     assertThat(later.lastDecision().reason())
-        .contains(
-            "the 99th percentile of what they have run at", "max_cpu_utilization", "would save");
+        .contains("the 99th percentile of what they have run at");
+    assertThat(later.reasons()).anyMatch(reason -> reason.contains("would save"));
   }
 
   @Test

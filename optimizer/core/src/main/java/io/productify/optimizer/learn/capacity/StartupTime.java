@@ -35,11 +35,12 @@ public record StartupTime(List<Integer> seconds, Optional<Order> order, SlowStar
    */
   public record Order(long epochSecond, int from, int to, long runningEpochSecond) {}
 
-  /** Returns the learned time; empty before the first order has ended. */
+  /** Returns the learned time. Until an order has ended it is that of the slow starts, or empty. */
   public OptionalInt learnedSeconds() {
-    return seconds.stream()
-        .mapToInt(Integer::intValue)
-        .sorted()
+    if (seconds.isEmpty() && slow.seconds() > 0) {
+ return OptionalInt.of(slow.seconds());
+}
+ return seconds.stream().mapToInt(Integer::intValue).sorted()
         .skip(seconds.size() / 2)
         .findFirst();
   }

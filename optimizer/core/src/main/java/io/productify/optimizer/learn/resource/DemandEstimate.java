@@ -129,7 +129,7 @@ public record DemandEstimate(
   /** Returns the demand of a request without its noise; 0 until it is measured well enough. */
   public double steadyPerRequest() {
     return usual.requests() >= TELLING_REQUESTS && 5 * usual.seconds() >= RECENT_SECONDS
-        ? rise() * usualPerRequest()
+        ? (rise() > 1 ? measured() : Math.min(held, usualPerRequest()))
         : 0;
   }
 
