@@ -164,6 +164,19 @@ class FragileServicesTest {
     assertThat(run.lastCount()).as("%s", run).isBetween(withCpu ? 4 : 19, withCpu ? 6 : 21);
   }
 
+  /** After four hours and a restart, nothing tells that a second proxy has ever been scraped. */
+  @Test
+  @Tag("slow")
+  void aLostScrapeTargetRemovesNoReplicaWhoseCpuIsRead() {
+    Run run = new Scenario().service(new ServiceProfile().cpu(new CpuProfile())).onKubernetes().proxies(2).loadTested().start();
+    int usual = run.play("30m").lastCount();
+
+    Timeline halved = run.play("5h", Fault.LOST_SCRAPES.of(1), Fault.RESTART.lasting("30s").at("260m"));
+
+    assertThat(Collections.min(halved.counts())).as("%s", halved).isGreaterThanOrEqualTo(usual - 1);
+    assertThat(halved.good()).isGreaterThan(99.9);
+  }
+
   /** Half of the requests take a way that no counter sees. */
   @Test
   void aLoadThatReadsTooLowRemovesNoReplicaWhoseCpuIsRead() {

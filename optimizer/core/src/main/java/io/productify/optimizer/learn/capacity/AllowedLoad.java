@@ -20,6 +20,9 @@ package io.productify.optimizer.learn.capacity;
 public record AllowedLoad(
     double served, boolean byATest, double stated, double assumed, double ceiling) {
 
+  /** Every server has one worker, and with so many requests in progress even that one has room. */
+  public static final double NEARLY_IDLE = 0.3;
+
   /** One scale-down test raises the rate of a replica by this factor. */
   static final double STEP = 1.1;
 

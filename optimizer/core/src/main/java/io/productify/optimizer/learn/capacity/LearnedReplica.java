@@ -39,8 +39,7 @@ record LearnedReplica(
   /** The work of a request varies by up to this factor without a cause. */
   private static final double WORK_NOISE = 1.1;
 
-  /** Every server has one worker, and with so many requests in progress even that one has room. */
-  private static final double NEARLY_IDLE = 0.3;
+  
 
   /**
    * A load that has grown by this factor, while its response time has fallen by it, brings no work.
@@ -191,7 +190,7 @@ record LearnedReplica(
             : conditions.objective().ceiling();
     double idle =
         conditions.seesOverload()
-            ? Math.min(NEARLY_IDLE / seconds(), resources.idleRate(NEARLY_IDLE))
+            ? Math.min(AllowedLoad.NEARLY_IDLE / seconds(), resources.idleRate(AllowedLoad.NEARLY_IDLE))
             : 0;
     AllowedLoad allowed =
         new AllowedLoad(
