@@ -80,9 +80,12 @@ public enum Parameter {
   COST_BUDGET_PER_HOUR(positive(1e12), null),
   /** Whether queue work is planned separately from interactive work. */
   TWO_STREAM(flag(), false),
-  /** Requests per second that one replica serves; the ceiling where that is learned. */
+  /**
+   * Requests per second that one replica may be given. Where the capacity is learned, this limit is
+   * approached in checked steps.
+   */
   REQUESTS_PER_SECOND_PER_REPLICA(positive(1e9), null),
-  /** Requests that one replica works on at once: its workers, threads or connections. */
+  /** Requests that one replica may work on at once: its workers, threads or connections. */
   CONCURRENCY_PER_REPLICA(whole(1, 1_000_000), null),
   /**
    * Label matchers that select the series of the replicas themselves, to read how busy their
@@ -91,7 +94,10 @@ public enum Parameter {
   REPLICA_MATCHERS(
       SettingType.text("label matchers with commas, such as job=shop", Parameter::wrongMatchers),
       null),
-  /** Time within which most responses must come, milliseconds; sets the capacity of a replica. */
+  /**
+   * Time within which most responses must come, milliseconds. It only lowers a learned capacity,
+   * and sets one that is not learned.
+   */
   LATENCY_MS(positive(1e6).in(MILLIS), null),
   /** Share of the responses that must come within {@code latency_ms}, percent; by default 95. */
   LATENCY_PERCENT(number(50, 99.999).inPercent(), null),
@@ -101,7 +107,7 @@ public enum Parameter {
   MAX_WAIT(whole(1, 7200).in(SECONDS), null),
   /**
    * Percentage of its CPU request that a replica should not exceed, with the load cpu or beside
-   * counted requests; by default learned.
+   * counted requests. Only for the load cpu is it learned by default.
    */
   MAX_CPU_UTILIZATION(number(1, 10_000).inPercent(), null),
 
@@ -115,7 +121,8 @@ public enum Parameter {
   CPU_WITNESS(flag(), null),
 
   /**
-   * False keeps the configured capacity, also where requests are counted; by default it is learned.
+   * False keeps the configured capacity and runs no scale-down tests, also where requests are
+   * counted; by default the capacity is learned.
    */
   LEARN_CAPACITY(flag(), null),
   /**
