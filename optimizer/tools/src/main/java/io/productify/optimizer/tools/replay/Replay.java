@@ -1,9 +1,6 @@
 package io.productify.optimizer.tools.replay;
 
-import io.productify.optimizer.forecast.Forecast;
-import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.Forecaster;
-import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.plan.engine.EngineRegistry;
@@ -245,29 +242,8 @@ public final class Replay {
    * Plays a trace to one engine, without reactive rules.
    *
    * @param setup with one evaluation in each step
-   * @param forecasts by their time; those that are missing are made and added, so that further
-   *     conditions with the same horizon are played in a fraction of the time
+   * @param forecasts wraps or replaces the engine's own forecaster
    */
-  public static Ledger playAlone(
-      PlayedTrace played, Setup setup, Contender engine, Map<Long, Forecast> forecasts) {
-    UnaryOperator<Forecaster> kept =
-        fresh ->
-            new Forecaster() {
-              @Override
-              public Forecast forecast(ForecastTask task) {
-                return forecasts.computeIfAbsent(
-                    task.load().grid().endEpochSecond(), at -> fresh.forecast(task));
-              }
-
-              @Override
-              public void expire(ScalingTarget target) {
-                fresh.expire(target);
-              }
-            };
-    return playAlone(played, setup, engine, kept);
-  }
-
-  /** Does the same with a forecaster that wraps or replaces the engine's own. */
   public static Ledger playAlone(
       PlayedTrace played, Setup setup, Contender engine, UnaryOperator<Forecaster> forecasts) {
     ContenderRun agent =
