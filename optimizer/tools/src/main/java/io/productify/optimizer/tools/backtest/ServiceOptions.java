@@ -38,7 +38,7 @@ final class ServiceOptions {
       fallbackValue = "",
       paramLabel = "SHARE",
       description =
-          "Engines are not told the capacity. They begin with the running replicas, or with this share of the throughput.")
+          "Engines are not told the capacity. A replica gets what replicas have served, which is at first this share of the throughput if one is given.")
   private @Nullable String guess;
 
   @Option(
