@@ -13,8 +13,9 @@ import java.util.function.Supplier;
 
 /**
  * Plays the days of one application that is planned every 30 s, request by request after a week of
- * history, beside HPAs. It also prints the processor time of each day. The first also pays for the
- * JIT compiler. With the argument {@code assist} it compares that mode instead.
+ * history, without a stated limit, with one, and beside HPAs. It also prints the processor time of
+ * each day without one. The first also pays for the JIT compiler. With the argument {@code assist}
+ * it compares that mode instead.
  */
 public final class SimulatedDay {
 
@@ -28,7 +29,7 @@ public final class SimulatedDay {
       return;
     }
     System.out.println(
-        "good requests and replica-hours\n| service | optimizer | HPA at 70 % | best HPA | processor seconds of each day |");
+        "good requests and replica-hours\n| service | without a limit | with the rate of a load test | HPA at 70 % | best HPA | processor seconds of each day |");
     play("a thread pool", shop());
     play(
         "an unbounded queue",
@@ -83,12 +84,14 @@ public final class SimulatedDay {
       }
       seconds[day] = processorSeconds() - before;
     }
+    String stated = cell(scenario.loadTested().start().play(DAYS + "d"));
     scenario.history("10m");
     System.out.printf(
         Locale.ROOT,
-        "| %s | %s | %s | %s | %.1f, %.1f |%n",
+        "| %s | %s | %s | %s | %s | %.1f, %.1f |%n",
         name,
         cell(both),
+        stated,
         cell(hpa(scenario, 70)),
         bestHpa(scenario),
         seconds[0],

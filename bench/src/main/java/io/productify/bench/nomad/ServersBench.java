@@ -19,8 +19,9 @@ import java.util.stream.IntStream;
 
 /**
  * {@code make bench NAME=servers}: each {@link Server} behind Traefik on a secured Nomad, with a
- * stated or an exported limit and three times its need. Further jobs get the same requests under
- * {@code target-value}; Spring Boot has the requests and the capacity of gunicorn.
+ * stated limit and three times its need. Some also export their busy workers. Further jobs get the
+ * same requests under {@code target-value}; Spring Boot has the requests and the capacity of
+ * gunicorn.
  */
 public final class ServersBench {
 
@@ -54,14 +55,16 @@ public final class ServersBench {
 
     static Arm stated(Server server) {
       String name = server.label() + "-stated";
-      return new Arm(
-          server, name, false, check(name, "concurrency_per_replica = " + server.workers()));
+      return new Arm(server, name, false, check(server, name, ""));
     }
 
     static Arm exported(Server server) {
       String name = server.label() + "-exported";
       return new Arm(
-          server, name, true, check(name, "replica_matchers = \"job=%s-metrics\"".formatted(name)));
+          server,
+          name,
+          true,
+          check(server, name, "replica_matchers = \"job=%s-metrics\"".formatted(name)));
     }
 
     /**
@@ -78,8 +81,9 @@ public final class ServersBench {
           POLICIES.targetValue(name, target, SCRAPE).replace("@nomad", "@nomad-prod"));
     }
 
-    private static String check(String name, String limit) {
-      return POLICIES.twoLines("traefik:" + name + "@nomad-prod", limit);
+    private static String check(Server server, String name, String more) {
+      return POLICIES.twoLines(
+          "traefik:" + name + "@nomad-prod", "concurrency_per_replica = " + server.workers(), more);
     }
   }
 

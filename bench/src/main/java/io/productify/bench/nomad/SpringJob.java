@@ -26,7 +26,8 @@ record SpringJob(NomadStand stand, Parts parts, String name, OptimizerService op
     String address = optimizer.address();
     String chosen =
         address.equals(stand.optimizer().address()) ? "" : "optimizer_url = \"" + address + "\"";
-    run(POLICIES.of(POLICIES.twoLines("micrometer:" + name, chosen)));
+    String limit = "concurrency_per_replica = " + Server.SPRING.workers();
+    run(POLICIES.of(POLICIES.twoLines("micrometer:" + name, limit, chosen)));
   }
 
   private Job run(String scaling) {

@@ -22,6 +22,7 @@ public final class RealPods {
   private static final String IN_OPTIMIZER = "-n productify exec deploy/productify-optimizer -- ";
   private static final String HPA = "minReplicas: 2, maxReplicas: 20";
   private static final double HPA_TARGET = 0.5 * Shoppers.RATE_OF_A_POD;
+  private static final double STATED_RATE = 0.8 * Shoppers.RATE_OF_A_POD;
   private static final double ERROR_BUDGET = 0.001;
 
   private final RealNode node;
@@ -101,7 +102,10 @@ public final class RealPods {
   }
 
   private void takeOver() {
-    plane.api.patch(shop.resource(), "{'spec':{'mode':'serve'}}");
+    plane.api.patch(
+        shop.resource(),
+        "{'spec':{'mode':'serve','load':{'parameters':{'requests_per_second_per_replica':%s}}}}"
+            .formatted(STATED_RATE));
     node.kubectl("delete hpa shop");
     shop.awaitCondition("Planned");
     shoppers.play(Duration.ofMinutes(5), shoppers.rate());
