@@ -24,7 +24,7 @@ public final class SampleWriter {
   /** The tag of a literal in Snappy whose length follows in four bytes. */
   private static final byte LITERAL = (byte) (63 << 2);
 
-  private final HttpClient http =
+  private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final URI address;
   private final List<Series> changed = new ArrayList<>();
@@ -119,7 +119,7 @@ public final class SampleWriter {
     snappy.writeRawBytes(data);
     snappy.flush();
     HttpResponse<String> answer =
-        http.send(
+        HTTP.send(
             HttpRequest.newBuilder(address)
                 .header("Content-Encoding", "snappy")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))
