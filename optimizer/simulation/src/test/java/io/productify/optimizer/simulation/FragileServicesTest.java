@@ -168,10 +168,17 @@ class FragileServicesTest {
   @Test
   @Tag("slow")
   void aLostScrapeTargetRemovesNoReplicaWhoseCpuIsRead() {
-    Run run = new Scenario().service(new ServiceProfile().cpu(new CpuProfile())).onKubernetes().proxies(2).loadTested().start();
+    Run run =
+        new Scenario()
+            .service(new ServiceProfile().cpu(new CpuProfile()))
+            .onKubernetes()
+            .proxies(2)
+            .loadTested()
+            .start();
     int usual = run.play("30m").lastCount();
 
-    Timeline halved = run.play("5h", Fault.LOST_SCRAPES.of(1), Fault.RESTART.lasting("30s").at("260m"));
+    Timeline halved =
+        run.play("5h", Fault.LOST_SCRAPES.of(1), Fault.RESTART.lasting("30s").at("260m"));
 
     assertThat(Collections.min(halved.counts())).as("%s", halved).isGreaterThanOrEqualTo(usual - 1);
     assertThat(halved.good()).isGreaterThan(99.9);

@@ -218,7 +218,8 @@ class LastingHarmTest {
     assertThat(flapping.replicaHours())
         .as("%s", flapping)
         .isLessThan(6 * 8 * (fault == SLOW_DEPENDENCY ? 4 : 2));
-    assertThat(shop.play("1h").capacity()).isGreaterThan(usual * (fault == SLOW_DEPENDENCY ? 0.25 : 0.85));
+    assertThat(shop.play("1h").capacity())
+        .isGreaterThan(usual * (fault == SLOW_DEPENDENCY ? 0.25 : 0.85));
   }
 
   @ParameterizedTest

@@ -39,8 +39,6 @@ record LearnedReplica(
   /** The work of a request varies by up to this factor without a cause. */
   private static final double WORK_NOISE = 1.1;
 
-  
-
   /**
    * A load that has grown by this factor, while its response time has fallen by it, brings no work.
    */
@@ -190,7 +188,8 @@ record LearnedReplica(
             : conditions.objective().ceiling();
     double idle =
         conditions.seesOverload()
-            ? Math.min(AllowedLoad.NEARLY_IDLE / seconds(), resources.idleRate(AllowedLoad.NEARLY_IDLE))
+            ? Math.min(
+                AllowedLoad.NEARLY_IDLE / seconds(), resources.idleRate(AllowedLoad.NEARLY_IDLE))
             : 0;
     AllowedLoad allowed =
         new AllowedLoad(

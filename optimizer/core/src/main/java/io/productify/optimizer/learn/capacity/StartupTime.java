@@ -38,9 +38,11 @@ public record StartupTime(List<Integer> seconds, Optional<Order> order, SlowStar
   /** Returns the learned time. Until an order has ended it is that of the slow starts, or empty. */
   public OptionalInt learnedSeconds() {
     if (seconds.isEmpty() && slow.seconds() > 0) {
- return OptionalInt.of(slow.seconds());
-}
- return seconds.stream().mapToInt(Integer::intValue).sorted()
+      return OptionalInt.of(slow.seconds());
+    }
+    return seconds.stream()
+        .mapToInt(Integer::intValue)
+        .sorted()
         .skip(seconds.size() / 2)
         .findFirst();
   }

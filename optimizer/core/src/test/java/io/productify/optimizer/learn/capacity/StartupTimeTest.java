@@ -47,6 +47,15 @@ class StartupTimeTest {
   }
 
   @Test
+  void untilAnOrderHasEndedItIsTheWaitThatTwoDaysHaveHad() {
+    StartupTime oneDay = StartupTime.UNKNOWN.waiting(4, 6, 1000).waiting(6, 6, 1300);
+    StartupTime twoDays = oneDay.waiting(4, 6, 90_000).waiting(6, 6, 90_240);
+
+    assertThat(oneDay.learnedSeconds()).isEmpty();
+    assertThat(twoDays.learnedSeconds()).hasValue(240);
+  }
+
+  @Test
   void whatIsLeftOfAnOrderKeepsItsTime() {
     assertThat(ORDERED.answered(4, 5, 1050).after(5, serving(5, 0), 1060, 0).learnedSeconds())
         .hasValue(60);

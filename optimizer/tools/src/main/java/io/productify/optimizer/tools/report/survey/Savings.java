@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.report.survey;
 
+import io.productify.optimizer.learn.capacity.AllowedLoad;
 import io.productify.optimizer.plan.reason.LimitAdvice;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
@@ -22,9 +23,6 @@ record Savings(
    * the counts above the minimum are paid with this share on top.
    */
   private static final double RESERVE = 0.05;
-
-  /** Every server has one worker, so the optimizer allows so many requests in progress. */
-  private static final double IDLE_IN_PROGRESS = 0.3;
 
   /**
    * Some counts, and the replica-hours that they save.
@@ -66,7 +64,7 @@ record Savings(
 
   /** Tells whether no request waits, or the CPU of the replicas that ran has room for the plan. */
   private boolean isIdle() {
-    return history.percentile(99, history::openRequests) < IDLE_IN_PROGRESS
+    return history.percentile(99, history::openRequests) < AllowedLoad.NEARLY_IDLE
         || capacity
             .map(LikelyCapacity::ofCpuAlone)
             .filter(
