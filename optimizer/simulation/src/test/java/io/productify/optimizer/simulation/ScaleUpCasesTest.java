@@ -147,6 +147,19 @@ class ScaleUpCasesTest {
         .anyMatch(count -> count > usual && count < highest);
   }
 
+  /** More replicas lengthen the queue at the database, until every request times out. */
+  @ParameterizedTest
+  @ValueSource(ints = {45, 50})
+  void replicasThatTurnAPartialLossIntoAnOutageGoAgain(int databaseLimit) {
+    Run run = new Scenario().onKubernetes().load(second -> 60).history("20m").start();
+    run.play("15m");
+    run.play("20m", Fault.SHARED_LIMIT.of(databaseLimit).lasting("1h"));
+
+    Timeline later = run.play("20m");
+
+    assertThat(later.good()).as("%s", later).isGreaterThan(0.9 * 100 * databaseLimit / 60);
+  }
+
   @Test
   void whileMostRequestsFailNoSaturatedReplicaGoes() {
     Run run = Load.PROXY.scenario().start();

@@ -219,6 +219,11 @@ record Shortage(
     // The sample of a full pool is the mean of the round, and the harm may have been its worst
     // wave.
     boolean mean = turnover.started() == 0 && conditions.measured().fillsAPool(sample.inProgress());
+    // The first sample may have been the end of a collapse that an earlier test caused.
+    boolean recovered =
+        sample.replicas() == first.replicas()
+            && Trial.mostFail(first.failedShare())
+            && !Trial.mostFail(sample.failedShare());
     Sample whole =
         worse || answerMore || mean
             ? sample
@@ -226,7 +231,7 @@ record Shortage(
     int to = replicasFor(whole, relieved.requests() > 0, knee, conditions);
     return new Shortage(
         next.since(reading(whole, whole, 1, knee)).raisedTo(worse || !hasRoom() ? to : 0),
-        first,
+        recovered ? sample : first,
         whole,
         pooled,
         relieved,
@@ -283,6 +288,11 @@ record Shortage(
     if (next.isIneffective() && hasLostThroughput(pooled, turnover, knee)) {
       return ended(Trial.Result.WORSE, pooled);
     }
+    if (next.isIneffective() && hasCollapsed(pooled, knee)) {
+      Trial rounds = new Trial(reading(first, first, 1, knee), trial.to());
+      return new Shortage(rounds, first, first, pooled, Sample.NONE, losses)
+          .ended(Trial.Result.WORSE, pooled);
+    }
     if (next.isIneffective() && lasts && isOvertaken(pooled)) {
       return round(sample, relieved, knee, conditions);
     }
@@ -304,6 +314,17 @@ record Shortage(
         && !Trial.mostFail(harm.failedShare())
         && !((knee.queues(now) || knee.queues(harm) || now.refused() > 0)
             && (turnover.mayBeCold() || Trial.mostFail(now.failedShare())));
+  }
+
+  /**
+   * Tells whether most requests time out since replicas were added. Without retries or a surge, the
+   * cause is a queue at something that all replicas share.
+   */
+  private boolean hasCollapsed(Sample now, Knee knee) {
+    return !Trial.mostFail(first.failedShare())
+        && Trial.mostFail(now.failedShare())
+        && knee.queues(now)
+        && now.load() < ProvenRate.MAX_RISE * first.load();
   }
 
   /**
