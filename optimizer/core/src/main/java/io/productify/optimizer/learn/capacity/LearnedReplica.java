@@ -126,6 +126,16 @@ record LearnedReplica(
     return with(failures.with(found, cap));
   }
 
+  /**
+   * Tells whether trouble at a rate confirms the first failure. It must have the same symptom or
+   * both, and mere waiting twice at a proven rate may be the spikes of a dependency.
+   */
+  boolean isConfirmedBy(double rate, boolean waits, boolean fails) {
+    Suspicion first = failures.suspicion();
+    boolean spikes = !fails && !first.severe() && rate <= proven() && !isQuiet(true);
+    return failures.isRepeatedAt(rate) && ((waits && fails) || waits == first.waited()) && !spikes;
+  }
+
   /** Keeps plans at a safe rate below one that has failed. */
   LearnedReplica limited(double rate, double safe, boolean severe) {
     boolean untried = rate > provenRate.load().rate();
@@ -151,7 +161,7 @@ record LearnedReplica(
   /** Ends a limit whose trouble has come again far below it. */
   LearnedReplica afterCoincidences() {
     return withLimit(Limit.NONE)
-        .suspecting(new Suspicion(limit().rate(), false, now(), 0, true), Cap.NONE);
+        .suspecting(new Suspicion(limit().rate(), false, false, now(), 0, true), Cap.NONE);
   }
 
   /** Ends what was proven at longer response times than some, because those hold workers. */

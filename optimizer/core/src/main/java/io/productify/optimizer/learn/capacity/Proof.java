@@ -18,7 +18,7 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
   LearnedReplica update(LearnedReplica known) {
     if (madeRequestsWait(known)) {
       double rate = window.rate();
-      return known.isQuiet(true) || known.failures().isRepeatedAt(rate)
+      return known.isQuiet(true) || known.isConfirmedBy(rate, true, false)
           ? known.limited(rate, known.allowed(conditions).safeAfterWaitingAt(rate), false)
           : suspected(known, known.proven(), true);
     }
@@ -55,7 +55,7 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
 
   private LearnedReplica suspected(LearnedReplica replica, double safe, boolean full) {
     return replica.suspecting(
-        replica.failures().suspicion().at(window.rate(), false, replica.now()),
+        replica.failures().suspicion().at(window.rate(), full, false, replica.now()),
         replica.cap().after(safe, full, replica.now(), replica.now()));
   }
 
@@ -134,7 +134,7 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
     }
     double safe =
         Math.max(untried ? replica.proven() : replica.cap().rate(), knee.safeShare(window) * rate);
-    return replica.failures().isRepeatedAt(rate)
+    return replica.isConfirmedBy(rate, knee.queues(window), knee.violatesSlo(window))
         ? replica.limited(rate, safe, false)
         : suspected(replica, safe, knee.queues(window));
   }

@@ -88,11 +88,12 @@ record RelievedHarm(
       double capped = next.cap().rate() < failed && !onset.severe ? next.cap().rate() : 0;
       return next.limited(failed, Math.max(below, capped), onset.severe);
     }
-    // Until a window was healthy, the proven rate is only a guess.
+    // Without a healthy window or a history, the proven rate is only a guess.
+    boolean known = next.hasServed() || !next.isNew();
     double safe = Math.min(next.proven(), higher ? below : safe());
-    return (next.hasServed() ? next : next.lowered(safe))
+    return (known ? next : next.lowered(safe))
         .suspecting(
-            next.failures().suspicion().at(failed, onset.severe, next.now()),
+            next.failures().suspicion().at(failed, queued(), onset.severe, next.now()),
             next.cap().after(safe, wereFull(), harm.beginEpochSecond(), next.now()));
   }
 
@@ -108,7 +109,7 @@ record RelievedHarm(
             || (allowed.isStated()
                 && allowed.stated() > AllowedLoad.STEP * AllowedLoad.STEP * replica.proven()
                 && (1 + ProvenRate.MARGIN) * offered() > replica.proven());
-    return (replica.failures().isRepeatedAt(failed)
+    return (replica.isConfirmedBy(failed, queued() || onset.severe, knee().violatesSlo(harm) || onset.severe)
             && !replica.cap().backoff().holds(harm.beginEpochSecond()))
         || (onTheWay && onset.severe && !replica.limit().severe())
         || (onset.probedRate > 0 && replica.isQuiet(queued()));

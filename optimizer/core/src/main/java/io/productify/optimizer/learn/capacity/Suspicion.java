@@ -9,14 +9,15 @@ import java.time.Duration;
  * have served it well. Immutable.
  *
  * @param rate 0 if none is suspected
+ * @param waited whether requests have waited
  * @param severe whether requests have both waited and failed
  * @param servedSeconds for how long replicas have since served that rate well
  * @param atAnyRate whether the trouble has also come far below that rate, so that no repetition
  *     confirms it
  */
 record Suspicion(
-    double rate, boolean severe, long epochSecond, int servedSeconds, boolean atAnyRate) {
-  static final Suspicion NONE = new Suspicion(0, false, 0, 0, false);
+    double rate, boolean waited, boolean severe, long epochSecond, int servedSeconds, boolean atAnyRate) {
+  static final Suspicion NONE = new Suspicion(0, false, false, 0, 0, false);
 
   /** Rates within this factor fail for the same reason. */
   static final double SAME_CAUSE = 1.25;
@@ -25,8 +26,8 @@ record Suspicion(
   private static final int SEVERE_FACTOR = 7;
 
   /** Returns it after a further failure. */
-  Suspicion at(double failedRate, boolean isSevere, long now) {
-    return new Suspicion(failedRate, isSevere, now, 0, atAnyRate);
+  Suspicion at(double failedRate, boolean waits, boolean isSevere, long now) {
+    return new Suspicion(failedRate, waits || isSevere, isSevere, now, 0, atAnyRate);
   }
 
   boolean isOpen() {
@@ -46,12 +47,13 @@ record Suspicion(
             || served >= factor * Knee.LASTING_SECONDS
             || age > Duration.ofDays(factor).toSeconds()
         ? NONE
-        : new Suspicion(rate, severe, epochSecond, served, atAnyRate);
+        : new Suspicion(rate, waited, severe, epochSecond, served, atAnyRate);
   }
 
   Suspicion exchange(Checkpoint state) {
     return new Suspicion(
         state.number("rate", rate),
+        state.flag("waited", waited),
         state.flag("severe", severe),
         state.whole("since", epochSecond),
         (int) state.whole("served_seconds", servedSeconds),

@@ -21,7 +21,7 @@ class ConditionTest {
   @Test
   @Tag("slow")
   void aProbeBeyondTheKnownCapacityIsNoOverload() {
-    Run shop = new Scenario().earlierCount(20).start();
+    Run shop = new Scenario().loadTested().history("3h").earlierCount(20).start();
 
     List<Decision> probes =
         Stream.generate(shop::step)
