@@ -121,6 +121,8 @@ class NomadStandTest {
                 POLICIES.of(
                     POLICIES.promise(
                         "traefik:%s@nomad".formatted(name),
+                        // Only the pause is to keep the count, and no wait for scale-down tests.
+                        "learn_capacity = " + direction.equals("up"),
                         "pause_scale_%s = \"%s\"".formatted(direction, end))));
     Job job = stand.run(until.apply("2999-01-01T00:00:00Z"));
     try (Visitors visitors = new Visitors(stand, job, rate)) {

@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.capacity;
 
+import java.time.Duration;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
@@ -127,13 +128,15 @@ record LearnedReplica(
   }
 
   /**
-   * Tells whether trouble at a rate confirms the first failure. It must have the same symptom or
-   * both, and mere waiting twice at a proven rate may be the spikes of a dependency.
+   * Tells whether trouble at a rate confirms the first failure. Unless it is severe, it must be of
+   * the same kind. Mild trouble twice at a proven rate may be noise, unless a whole day has had none.
    */
-  boolean isConfirmedBy(double rate, boolean waits, boolean fails) {
-    Suspicion first = failures.suspicion();
-    boolean spikes = !fails && !first.severe() && rate <= proven() && !isQuiet(true);
-    return failures.isRepeatedAt(rate) && ((waits && fails) || waits == first.waited()) && !spikes;
+  boolean isConfirmedBy(double rate, Suspicion.Symptom second) {
+    Suspicion.Symptom first = failures.suspicion().symptom();
+    boolean quiet = isQuiet(second.waits()) && baseline.hours().hours().size() >= Duration.ofDays(1).toHours();
+    boolean noise = first.isMild() && second.isMild() && rate <= proven() && !quiet;
+    return failures.isRepeatedAt(rate)
+        && (second == Suspicion.Symptom.SEVERE || (second.waits() == first.waits() && !noise));
   }
 
   /** Keeps plans at a safe rate below one that has failed. */
@@ -161,7 +164,7 @@ record LearnedReplica(
   /** Ends a limit whose trouble has come again far below it. */
   LearnedReplica afterCoincidences() {
     return withLimit(Limit.NONE)
-        .suspecting(new Suspicion(limit().rate(), false, false, now(), 0, true), Cap.NONE);
+        .suspecting(new Suspicion(limit().rate(), Suspicion.Symptom.WAITING, now(), 0, true), Cap.NONE);
   }
 
   /** Ends what was proven at longer response times than some, because those hold workers. */

@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.learn.capacity.Suspicion.Symptom;
 import io.productify.optimizer.load.Slowness;
 
 /**
@@ -18,9 +19,9 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
   LearnedReplica update(LearnedReplica known) {
     if (madeRequestsWait(known)) {
       double rate = window.rate();
-      return known.isQuiet(true) || known.isConfirmedBy(rate, true, false)
+      return known.isQuiet(true) || known.isConfirmedBy(rate, Symptom.WAITING)
           ? known.limited(rate, known.allowed(conditions).safeAfterWaitingAt(rate), false)
-          : suspected(known, known.proven(), true);
+          : suspected(known, known.proven(), Symptom.WAITING);
     }
     boolean light = known.isLight(window, conditions);
     boolean usual = light || known.hasTheUsualRate(window, conditions);
@@ -53,10 +54,10 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
             > (LearnedReplica.CLEAR_WAITING + chance) * Math.max(1, knee.stretch(before));
   }
 
-  private LearnedReplica suspected(LearnedReplica replica, double safe, boolean full) {
+  private LearnedReplica suspected(LearnedReplica replica, double safe, Symptom symptom) {
     return replica.suspecting(
-        replica.failures().suspicion().at(window.rate(), full, false, replica.now()),
-        replica.cap().after(safe, full, replica.now(), replica.now()));
+        replica.failures().suspicion().at(window.rate(), symptom, replica.now()),
+        replica.cap().after(safe, symptom.waits(), replica.now(), replica.now()));
   }
 
   private double stretch(LearnedReplica replica, boolean light) {
@@ -134,8 +135,8 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
     }
     double safe =
         Math.max(untried ? replica.proven() : replica.cap().rate(), knee.safeShare(window) * rate);
-    return replica.isConfirmedBy(rate, knee.queues(window), knee.violatesSlo(window))
+    return replica.isConfirmedBy(rate, Symptom.of(window, knee))
         ? replica.limited(rate, safe, false)
-        : suspected(replica, safe, knee.queues(window));
+        : suspected(replica, safe, Symptom.of(window, knee));
   }
 }

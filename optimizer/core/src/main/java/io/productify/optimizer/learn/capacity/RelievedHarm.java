@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.learn.capacity.Suspicion.Symptom;
 import io.productify.optimizer.load.Slowness;
 
 /**
@@ -63,8 +64,13 @@ record RelievedHarm(
       return replica;
     }
     if (replica.limit().isKnown() && !onset.severe && harm.refused() == 0) {
-      // Such trouble has not ended below the limit, so it does not come with the rate.
-      return replica.limit().isInDoubt(replica.now()) ? replica.afterCoincidences() : replica;
+      // Such trouble has not ended below the limit, so it may not come with the rate.
+      if (replica.limit().isInDoubt(replica.now())) {
+        return replica.afterCoincidences();
+      }
+      if (symptom().isMild()) {
+        return replica;
+      }
     }
     boolean higher = cause() == Cause.HIGHER_RATE;
     double failed = onset.probedRate > 0 ? onset.probedRate : throughput();
@@ -93,7 +99,7 @@ record RelievedHarm(
     double safe = Math.min(next.proven(), higher ? below : safe());
     return (known ? next : next.lowered(safe))
         .suspecting(
-            next.failures().suspicion().at(failed, queued(), onset.severe, next.now()),
+            next.failures().suspicion().at(failed, symptom(), next.now()),
             next.cap().after(safe, wereFull(), harm.beginEpochSecond(), next.now()));
   }
 
@@ -109,10 +115,14 @@ record RelievedHarm(
             || (allowed.isStated()
                 && allowed.stated() > AllowedLoad.STEP * AllowedLoad.STEP * replica.proven()
                 && (1 + ProvenRate.MARGIN) * offered() > replica.proven());
-    return (replica.isConfirmedBy(failed, queued() || onset.severe, knee().violatesSlo(harm) || onset.severe)
+    return (replica.isConfirmedBy(failed, symptom())
             && !replica.cap().backoff().holds(harm.beginEpochSecond()))
         || (onTheWay && onset.severe && !replica.limit().severe())
         || (onset.probedRate > 0 && replica.isQuiet(queued()));
+  }
+
+  private Symptom symptom() {
+    return onset.severe ? Symptom.SEVERE : Symptom.of(harm, knee());
   }
 
   private double throughput() {

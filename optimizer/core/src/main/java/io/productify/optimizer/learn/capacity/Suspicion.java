@@ -9,15 +9,13 @@ import java.time.Duration;
  * have served it well. Immutable.
  *
  * @param rate 0 if none is suspected
- * @param waited whether requests have waited
- * @param severe whether requests have both waited and failed
  * @param servedSeconds for how long replicas have since served that rate well
  * @param atAnyRate whether the trouble has also come far below that rate, so that no repetition
  *     confirms it
  */
 record Suspicion(
-    double rate, boolean waited, boolean severe, long epochSecond, int servedSeconds, boolean atAnyRate) {
-  static final Suspicion NONE = new Suspicion(0, false, false, 0, 0, false);
+    double rate, Symptom symptom, long epochSecond, int servedSeconds, boolean atAnyRate) {
+  static final Suspicion NONE = new Suspicion(0, Symptom.FEW_ERRORS, 0, 0, false);
 
   /** Rates within this factor fail for the same reason. */
   static final double SAME_CAUSE = 1.25;
@@ -25,9 +23,34 @@ record Suspicion(
   /** A severe failure is remembered, and must be refuted, for this multiple of the time. */
   private static final int SEVERE_FACTOR = 7;
 
+  /** The trouble of the requests. */
+  enum Symptom {
+    WAITING,
+    FEW_ERRORS,
+    MANY_ERRORS,
+    /** Requests have both waited and failed. */
+    SEVERE;
+
+    static Symptom of(Sample sample, Knee knee) {
+      if (knee.queues(sample)) {
+        return WAITING;
+      }
+      return knee.excess(sample) < Unloaded.FEW_ERRORS ? FEW_ERRORS : MANY_ERRORS;
+    }
+
+    /** Tells whether the ordinary noise of a service looks like it. */
+    boolean isMild() {
+      return this == WAITING || this == FEW_ERRORS;
+    }
+
+    boolean waits() {
+      return this == WAITING || this == SEVERE;
+    }
+  }
+
   /** Returns it after a further failure. */
-  Suspicion at(double failedRate, boolean waits, boolean isSevere, long now) {
-    return new Suspicion(failedRate, waits || isSevere, isSevere, now, 0, atAnyRate);
+  Suspicion at(double failedRate, Symptom seen, long now) {
+    return new Suspicion(failedRate, seen, now, 0, atAnyRate);
   }
 
   boolean isOpen() {
@@ -39,7 +62,7 @@ record Suspicion(
    * own, or after a day.
    */
   Suspicion afterServing(Sample window) {
-    int factor = severe ? SEVERE_FACTOR : 1;
+    int factor = symptom == Symptom.SEVERE ? SEVERE_FACTOR : 1;
     int served =
         servedSeconds + (ProvenRate.SAME_RATE * window.rate() >= rate ? window.seconds() : 0);
     long age = Math.abs(window.endEpochSecond() - epochSecond);
@@ -47,14 +70,13 @@ record Suspicion(
             || served >= factor * Knee.LASTING_SECONDS
             || age > Duration.ofDays(factor).toSeconds()
         ? NONE
-        : new Suspicion(rate, waited, severe, epochSecond, served, atAnyRate);
+        : new Suspicion(rate, symptom, epochSecond, served, atAnyRate);
   }
 
   Suspicion exchange(Checkpoint state) {
     return new Suspicion(
         state.number("rate", rate),
-        state.flag("waited", waited),
-        state.flag("severe", severe),
+        state.choice("symptom", symptom),
         state.whole("since", epochSecond),
         (int) state.whole("served_seconds", servedSeconds),
         state.flag("at_any_rate", atAnyRate));
