@@ -124,9 +124,10 @@ class SecuredNomadTest {
                     .satisfies(
                         order -> {
                           assertThat(List.of(order.from(), order.to())).containsExactly(2, 6);
+                          // The deployment can end between the plugin's read and the order.
                           assertThat(order.reason())
                               .contains("the count fell from 6 without a scaling request")
-                              .doesNotContain("no replica");
+                              .matches(text -> !text.contains("no replica") || text.contains("blocked by"));
                         }));
     assertThat(stand.agent().log().lines())
         .filteredOn(line -> line.contains("the count fell without a scaling request"))
