@@ -29,10 +29,12 @@ import java.util.function.UnaryOperator;
  */
 public final class ApplicationRegistry {
 
-  /** Longer than the pause of a monthly job. */
-  private static final Duration IDLE = Duration.ofDays(35);
+  /**
+   * Longer than the pause of a monthly job. They are counted, so a jump of the clock is one day.
+   */
+  private static final int IDLE_DAYS = 35;
 
-  private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
+  private static final Duration SWEEP_INTERVAL = Duration.ofDays(1);
 
   private final StateStore store;
   private final Map<ScalingTarget, Entry> entries;
@@ -57,11 +59,16 @@ public final class ApplicationRegistry {
     ReactiveState reactive = ReactiveState.NEW;
     OptionalInt answered = OptionalInt.empty();
 
-    /** The time of its last request, or of the first sweep that found it without any. */
-    Optional<Instant> usedAt = Optional.empty();
+    int idleDays;
 
     Entry(LearnedState learned) {
       this.learned = learned;
+    }
+
+    Optional<StateRecord> acted(ScalingTarget target) {
+      return reactive
+          .acted()
+          .map(change -> new StateRecord.Acted(target, change, reactive.firedAt(change.at())));
     }
   }
 
@@ -123,7 +130,7 @@ public final class ApplicationRegistry {
     Entry entry = entry(target);
     MemoryByCount memory;
     synchronized (this) {
-      entry.usedAt = Optional.of(now);
+      entry.idleDays = 0;
       entry.lease = changes.lease().orElse(entry.lease);
 
       changes.measurements().ifPresent(next -> commit(target, entry, next, save));
@@ -131,14 +138,9 @@ public final class ApplicationRegistry {
       ReactiveState before = entry.reactive;
       entry.reactive = changes.reactive().apply(before);
       memory = entry.reactive.since().memory();
-      entry
-          .reactive
-          .acted()
-          .filter(change -> !before.acted().equals(Optional.of(change)))
-          .ifPresent(
-              change ->
-                  save.accept(
-                      new StateRecord.Acted(target, change, entry.reactive.firedAt(change.at()))));
+      if (!entry.reactive.acted().equals(before.acted())) {
+        entry.acted(target).ifPresent(save);
+      }
       if (changes.answered().isPresent() && !changes.answered().equals(entry.answered)) {
         entry.answered = changes.answered();
         save.accept(new StateRecord.AskedCount(target, entry.answered.getAsInt()));
@@ -159,8 +161,8 @@ public final class ApplicationRegistry {
     List<Entry> removed = new ArrayList<>();
     for (Map.Entry<ScalingTarget, Entry> known : List.copyOf(entries.entrySet())) {
       Entry entry = known.getValue();
-      entry.usedAt = Optional.of(entry.usedAt.orElse(now));
-      if (entry.usedAt.get().plus(IDLE).isBefore(now)) {
+      // The first day is the one of its last request.
+      if (++entry.idleDays > IDLE_DAYS + 1) {
         entries.remove(known.getKey());
         removed.add(entry);
       }
@@ -252,6 +254,29 @@ public final class ApplicationRegistry {
       all = List.copyOf(entries.values());
     }
     all.forEach(entry -> entry.learned.save());
+  }
+
+  /** Saves all that is known, changed or not, for a store that has lost it. */
+  public void saveAgain(Instant now) {
+    List<StateRecord> records = new ArrayList<>();
+    List<Entry> all;
+    synchronized (this) {
+      sizes.forEach(
+          (key, size) ->
+              records.add(new StateRecord.ReplicaSize(key.group(), key.app(), key.task(), size)));
+      baselines.forEach(
+          (app, usual) -> records.add(new StateRecord.ResponseTime(app, usual.seconds())));
+      entries.forEach(
+          (target, entry) -> {
+            entry.answered.ifPresent(
+                count -> records.add(new StateRecord.AskedCount(target, count)));
+            entry.acted(target).ifPresent(records::add);
+            entry.latencyLimit.ifPresent(records::add);
+          });
+      records.forEach(record -> store.save(record, now));
+      all = List.copyOf(entries.values());
+    }
+    all.forEach(entry -> entry.learned.saveAgain(now));
   }
 
   /** Returns the count of the last answer. */

@@ -67,7 +67,7 @@ final class LearnedState {
     if (changes.isPresent() && learned.compareAndSet(changes.get().read(), changes.get().next())) {
       changes.get().booking().ifPresent(headroom::book);
     }
-    if (headroom.isKnown() || memory.before().isPresent() || current().vanished().vanished()) {
+    if (hasLearned()) {
       unsaved = Optional.of(now);
       // Each application has its own second of the hour, so that they are not all written at once.
       long hour = Math.floorDiv(now.getEpochSecond() + target.hashCode(), HOUR_SECONDS);
@@ -76,6 +76,10 @@ final class LearnedState {
       }
       lastHour = hour;
     }
+  }
+
+  private boolean hasLearned() {
+    return headroom.isKnown() || memory.before().isPresent() || current().vanished().vanished();
   }
 
   private int revision() {
@@ -99,6 +103,14 @@ final class LearnedState {
           savedRevision = revision();
         });
     unsaved = Optional.empty();
+  }
+
+  /** Saves the document even if it has not changed. */
+  synchronized void saveAgain(Instant now) {
+    if (readVersion > 0 || hasLearned()) {
+      unsaved = Optional.of(now);
+      save();
+    }
   }
 
   /**

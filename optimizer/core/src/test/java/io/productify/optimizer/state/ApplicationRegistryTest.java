@@ -172,12 +172,22 @@ class ApplicationRegistryTest {
   void aRestoredApplicationThatNeverAsksLeavesTheMemoryAfterFiveWeeks() {
     ScalingTarget blog = new ScalingTarget("web", "blog", "server");
     states.restore(new StateRecord.AskedCount(blog, 2));
-    states.commit(SHOP, StateChanges.ofAnswer(1), NOW);
-    states.commit(SHOP, StateChanges.ofAnswer(1), NOW.plus(Duration.ofDays(34)));
+    for (int day = 0; day < 36; day++) {
+      states.commit(SHOP, StateChanges.ofAnswer(1), NOW.plus(Duration.ofDays(day)));
+    }
     assertThat(states.lastAnswer(blog)).hasValue(2);
 
     states.commit(SHOP, StateChanges.ofAnswer(1), NOW.plus(Duration.ofDays(36)));
     assertThat(states.lastAnswer(blog)).isEmpty();
+  }
+
+  @Test
+  void aJumpOfTheClockRemovesNoApplication() {
+    ScalingTarget blog = new ScalingTarget("web", "blog", "server");
+    states.commit(blog, StateChanges.ofAnswer(2), NOW);
+    states.commit(SHOP, StateChanges.ofAnswer(1), NOW.plus(Duration.ofDays(1000)));
+
+    assertThat(states.lastAnswer(blog)).hasValue(2);
   }
 
   @Test

@@ -193,12 +193,14 @@ class DecisionBeans {
       PlanningDispatcher everything,
       Store store,
       ApplicationRegistry states,
-      MeterRegistry meters) {
+      MeterRegistry meters,
+      Clock clock) {
     store
         .writer()
         .ifPresent(
             writer -> {
               show(writer, meters);
+              writer.whenEmpty(() -> states.saveAgain(clock.instant()));
               writer.start(states::restore);
             });
   }
@@ -220,8 +222,11 @@ class DecisionBeans {
           .tag("kind", kind.label())
           .register(meters);
     }
-    Gauge.builder("pfy_decisions_store_bytes", status, s -> bytes(s, StoreSize::bytes))
-        .description("size of the database without its free pages")
+    Gauge.builder(
+            "pfy_decisions_store_bytes",
+            status,
+            s -> bytes(s, size -> size.bytes() + size.logBytes()))
+        .description("size of the database and its write-ahead log, without free pages")
         .register(meters);
     Gauge.builder("pfy_decisions_store_limit_bytes", status, s -> bytes(s, StoreSize::limitBytes))
         .description("size above which rows are deleted before their time")

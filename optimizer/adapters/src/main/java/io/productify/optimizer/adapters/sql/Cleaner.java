@@ -2,16 +2,22 @@ package io.productify.optimizer.adapters.sql;
 
 import io.productify.optimizer.adapters.sql.WriterStatus.Eviction;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
+import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.OptionalInt;
 
 /**
  * Keeps the store within its {@link Retention}, in small transactions. Above the size limit it
  * gives up unchanged decisions first, then most frames of recordings, then the oldest changes. It
- * never deletes the state of an application for room. Not thread-safe.
+ * never deletes the state of an application for room. Ages are measured from a time that the plans
+ * of a day confirm, so that a wrong clock deletes nothing. Not thread-safe.
  */
 final class Cleaner {
 
   private static final long ROUND_NANOS = Duration.ofMinutes(1).toNanos();
+
+  private static final int CONFIRMING_HOURS = 24;
 
   /** Also the time from the start to the first expiry, in which applications can ask again. */
   private static final long EXPIRY_NANOS = Duration.ofHours(1).toNanos();
@@ -30,6 +36,11 @@ final class Cleaner {
   private final WriterStatus status;
   private final UnchangedDecisions unchanged;
 
+  private final long startNanos;
+
+  /** Whether the store was far above the default limit at the start. */
+  private boolean foundOversized;
+
   private long roundDueNanos;
   private long expiryDueNanos;
 
@@ -44,6 +55,7 @@ final class Cleaner {
     this.retention = settings.retention();
     this.status = status;
     this.unchanged = new UnchangedDecisions(settings.facts());
+    this.startNanos = nowNanos;
     this.roundDueNanos = nowNanos;
     this.expiryDueNanos = nowNanos + EXPIRY_NANOS;
   }
@@ -87,20 +99,56 @@ final class Cleaner {
   }
 
   private boolean deleteByAge(long nowMillis, long nowNanos) {
-    long before = nowMillis - retention.decisions().toMillis();
+    long confirmed = store.transaction(connection -> confirmedMillis(connection, nowMillis));
+    long before = confirmed - retention.decisions().toMillis();
     int frames = store.trimFrames(before, StoreSize.MEGABYTE * retention.frameMegabytes());
     int decisions = store.deleteBefore(before, DecisionTable.DELETED);
     if (nowNanos - expiryDueNanos >= 0) {
       expiryDueNanos = nowNanos + EXPIRY_NANOS;
       store.transaction(
-          connection -> LastKnownTable.expire(connection, nowMillis, retention.state()));
+          connection -> LastKnownTable.expire(connection, confirmed, retention.state()));
     }
-    return Math.max(frames, decisions) >= DecisionTable.DELETED || isTooLarge();
+    return Math.max(frames, decisions) >= DecisionTable.DELETED || isTooLarge(nowNanos);
   }
 
-  private boolean isTooLarge() {
-    StoreSize size = store.size(retention.megabytes());
+  /**
+   * Goes back over a day's worth of hours in which plans were made. A plan fails if Prometheus has
+   * no samples for its time, and a downtime or a jump of the clock has none at all.
+   */
+  private static long confirmedMillis(Connection connection, long nowMillis) throws SQLException {
+    long millis = nowMillis;
+    for (int hour = 0; hour < CONFIRMING_HOURS; hour++) {
+      millis = DecisionTable.newestPlanUntil(connection, millis - Duration.ofHours(1).toMillis());
+    }
+    return millis;
+  }
+
+  /** A store that has grown without a limit gets the default one after its retention has passed. */
+  private OptionalInt megabytes(long nowNanos) {
+    if (retention.megabytes().isPresent()) {
+      return retention.megabytes();
+    }
+    OptionalInt usual = OptionalInt.of(retention.defaultMegabytes());
+    if (status.size().isEmpty() && !foundOversized) {
+      long found = store.size(usual).bytes() / StoreSize.MEGABYTE;
+      foundOversized = found > (1 + SPARE_SHARE) * usual.getAsInt();
+      if (foundOversized) {
+        status.oversized(found, usual.getAsInt(), retention.decisions());
+      }
+    }
+    boolean waits = Duration.ofNanos(nowNanos - startNanos).compareTo(retention.decisions()) < 0;
+    return foundOversized && waits ? OptionalInt.empty() : usual;
+  }
+
+  /** Measures the size, and reports it. */
+  StoreSize measure(long nowNanos) {
+    StoreSize size = store.size(megabytes(nowNanos));
     status.measured(size);
+    return size;
+  }
+
+  private boolean isTooLarge(long nowNanos) {
+    StoreSize size = measure(nowNanos);
     long room = size.limitBytes() - size.bytes();
     if (room >= 0) {
       roomRows = room / StoreSize.ROW_BYTES;

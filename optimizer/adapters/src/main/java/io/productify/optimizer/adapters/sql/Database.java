@@ -4,7 +4,10 @@ import io.productify.optimizer.view.decisions.LogUnavailableException;
 import io.productify.timeout.FixedTimeout;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.Driver;
@@ -16,6 +19,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.sqlite.SQLiteConfig;
 
 /**
@@ -29,9 +33,16 @@ public record Database(String url, Optional<Credentials> credentials) {
 
   private static final String KEY = "optimizer.decisions.url";
   private static final String SQLITE = "jdbc:sqlite:";
-  private static final String POSTGRESQL = "jdbc:postgresql:";
   private static final Pattern CREDENTIAL =
-      Pattern.compile("//[^/]*@|[?&](user|password|sslpassword|sslkey)=");
+      Pattern.compile("//.*@|\\b(user|password|pwd|sslpassword|sslkey)\\s*=");
+
+  private static final String HOST = "(?:[\\w.-]+|\\[[\\w:.%]+])(?::\\d{1,5})?";
+
+  /** The driver logs an address that it cannot parse, so it gets none of those. */
+  private static final Pattern POSTGRESQL =
+      Pattern.compile(
+          "jdbc:postgresql:(?://%1$s(?:,%1$s)*/[^/?;:=\\s]*|[^/?;:=\\s]+)(?:\\?\\S*)?"
+              .formatted(HOST));
 
   /** Time that one instance waits while another writes to the same SQLite file. */
   private static final int BUSY_MILLIS = (int) FixedTimeout.ofSeconds(5).toMillis();
@@ -55,6 +66,9 @@ public record Database(String url, Optional<Credentials> credentials) {
 
   private static final int MOST_CHARACTERS = 300;
 
+  private static final Set<PosixFilePermission> OWNER_ONLY =
+      Set.copyOf(PosixFilePermissions.fromString("rw-------"));
+
   /**
    * The login to PostgreSQL.
    *
@@ -76,12 +90,12 @@ public record Database(String url, Optional<Credentials> credentials) {
   }
 
   /**
-   * @throws IllegalArgumentException if the URL has another form or contains a credential, which
-   *     the message does not repeat
+   * @throws IllegalArgumentException if the URL has another form or contains a credential. The
+   *     message never repeats it.
    */
   public Database {
     url = url.strip();
-    if (CREDENTIAL.matcher(url.toLowerCase(Locale.ROOT)).find()) {
+    if (!url.startsWith(SQLITE) && CREDENTIAL.matcher(url.toLowerCase(Locale.ROOT)).find()) {
       throw new IllegalArgumentException(
           KEY
               + " must not contain credentials: use optimizer.decisions.user and"
@@ -89,12 +103,9 @@ public record Database(String url, Optional<Credentials> credentials) {
     }
     boolean inMemory = url.contains(":memory:") || url.contains("mode=memory");
     boolean sqlite = url.startsWith(SQLITE) && !fileOf(url).isBlank() && !inMemory;
-    boolean postgresql = url.startsWith(POSTGRESQL) && url.length() > POSTGRESQL.length();
-    if (!sqlite && !postgresql) {
+    if (!sqlite && !POSTGRESQL.matcher(url).matches()) {
       throw new IllegalArgumentException(
-          KEY
-              + " must be none, jdbc:sqlite:FILE or jdbc:postgresql://HOST:PORT/DATABASE, was "
-              + url);
+          KEY + " must be none, jdbc:sqlite:FILE or jdbc:postgresql://HOST:PORT/DATABASE");
     }
     if (sqlite && credentials.isPresent()) {
       throw new IllegalArgumentException(
@@ -125,20 +136,44 @@ public record Database(String url, Optional<Credentials> credentials) {
       // Of several hosts, the first may have become a standby.
       return openPostgresql("primary");
     }
-    Path folder = file().getParent();
-    try {
-      if (folder != null) {
-        Files.createDirectories(folder);
-      }
-    } catch (IOException e) {
-      throw new SQLException("the folder " + folder + " cannot be created", e);
-    }
+    createForItsOwner();
     SQLiteConfig config = sqliteConfig();
     // Readers and the writer do not wait for each other. A crash of the machine can lose the last
     // rows, but does not damage the file.
     config.setJournalMode(SQLiteConfig.JournalMode.WAL);
     config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
+    // The write-ahead log shrinks once it is written back, so its size shows whether that works.
+    config.setJournalSizeLimit(0);
     return open(config.toProperties());
+  }
+
+  /** SQLite gives its other files the permissions of the first. */
+  private void createForItsOwner() throws SQLException {
+    Path folder = file().getParent();
+    try {
+      if (folder != null && !Files.isDirectory(folder)) {
+        Files.createDirectories(
+            folder,
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      }
+      if (Files.notExists(file(), LinkOption.NOFOLLOW_LINKS)) {
+        Files.createFile(file(), PosixFilePermissions.asFileAttribute(OWNER_ONLY));
+      }
+    } catch (IOException e) {
+      // Another instance may have been first.
+      if (!Files.exists(file())) {
+        throw new SQLException("it cannot be created in the folder " + folder, e);
+      }
+    }
+    Stream.of("", "-wal", "-shm").forEach(suffix -> restrict(Path.of(file() + suffix)));
+  }
+
+  private static void restrict(Path file) {
+    try {
+      Files.setPosixFilePermissions(file, OWNER_ONLY);
+    } catch (IOException e) {
+      // It does not exist yet, or it has another owner, as on a volume that a group shares.
+    }
   }
 
   /** Opens a connection that can only read; a missing SQLite file is an error. */
@@ -188,9 +223,16 @@ public record Database(String url, Optional<Credentials> credentials) {
     String text = String.valueOf(batch ? next.getMessage() : cause.getMessage());
     String line =
         text.substring(0, Math.min(MOST_CHARACTERS, text.length())).strip().replaceAll("\\s+", " ");
-    boolean damaged = isSqlite() && SQLITE_DAMAGED.contains(cause.getErrorCode());
-    String remedy = damaged ? " (move the file away, and a new one is created)" : "";
-    return new LogUnavailableException(place() + ": " + line + remedy, cause);
+    return new LogUnavailableException(place() + ": " + line + remedy(cause), cause);
+  }
+
+  private String remedy(SQLException cause) {
+    if (isSqlite() && SQLITE_DAMAGED.contains(cause.getErrorCode())) {
+      return " (move the file away, and a new one is created)";
+    }
+    return isSqlite() && cause.getErrorCode() == SQLITE_FULL
+        ? " (enlarge its volume or free 20 MB on it; nothing in the file is lost)"
+        : "";
   }
 
   /** Tells whether an error is that of a full disk. */

@@ -233,6 +233,18 @@ final class DecisionTable {
     statement.setDouble(7, shadow.millis());
   }
 
+  /** Returns the time of the newest decision up to a time that has not failed; 0 without one. */
+  static long newestPlanUntil(Connection connection, long millis) throws SQLException {
+    try (PreparedStatement statement =
+            SqlDecisionLog.prepared(
+                connection,
+                "select at_millis from decisions where at_millis <= ? and error is null order by at_millis desc limit 1",
+                List.of(millis));
+        ResultSet row = statement.executeQuery()) {
+      return row.next() ? row.getLong(1) : 0;
+    }
+  }
+
   /**
    * Deletes the oldest rows from before a time, and returns their number in the table that had
    * more.

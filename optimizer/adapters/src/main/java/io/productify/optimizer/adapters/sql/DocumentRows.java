@@ -16,13 +16,17 @@ final class DocumentRows {
 
   static final String KIND = "document";
 
-  /** A stored version below the one that was read comes from a backup, and is replaced too. */
+  /**
+   * A stored version below the one that was read comes from a backup, and is replaced too. The time
+   * never falls, so that a clock that is behind lets nothing expire.
+   */
   private static final String WRITE =
       """
       insert into last_known (kind, task_group, app, task, at_millis, document, document_version, document_author, written_by)
       values ('document', ?, ?, ?, ?, ?, ?, ?, ?)
       on conflict (kind, task_group, app, task) do update set
-        at_millis = excluded.at_millis, document = excluded.document,
+        at_millis = case when last_known.at_millis < excluded.at_millis then excluded.at_millis else last_known.at_millis end,
+        document = excluded.document,
         document_author = excluded.document_author, written_by = excluded.written_by,
         document_version = case when last_known.document_version < excluded.document_version
           then excluded.document_version else last_known.document_version + 1 end

@@ -40,6 +40,9 @@ final class LastKnownTable {
 
   private static final String LATENCY = "latency_limit";
 
+  /** The clocks of two instances differ by less. A fact from further ahead had a wrong one. */
+  static final long SKEW_MILLIS = Duration.ofMinutes(1).toMillis();
+
   /** An instance that was disconnected must not overwrite newer facts of others. */
   private static final String UPSERT =
       Cells.upsert(
@@ -56,7 +59,7 @@ final class LastKnownTable {
                   "acted_for",
                   "latency_limit",
                   "written_by"))
-          + " where excluded.at_millis >= last_known.at_millis";
+          + " where excluded.at_millis >= last_known.at_millis or last_known.at_millis > ?";
 
   private static final String NEWEST =
       "select * from last_known where kind = ? order by at_millis desc limit ?";
@@ -81,7 +84,8 @@ final class LastKnownTable {
   private LastKnownTable() {}
 
   /** Writes facts, and returns the stored documents that have refused theirs. */
-  static List<StateRecord> write(Connection connection, List<Known> facts, String writtenBy)
+  static List<StateRecord> write(
+      Connection connection, List<Known> facts, String writtenBy, long nowMillis)
       throws SQLException {
     if (facts.isEmpty()) {
       return List.of();
@@ -91,6 +95,7 @@ final class LastKnownTable {
         if (!(known.fact() instanceof StateRecord.Document)) {
           statement.setLong(5, known.atMillis());
           statement.setString(14, writtenBy);
+          statement.setLong(15, nowMillis + SKEW_MILLIS);
           bind(statement, known.fact());
           statement.addBatch();
         }
@@ -164,11 +169,21 @@ final class LastKnownTable {
   static int expire(Connection connection, long nowMillis, Duration unused) throws SQLException {
     long day = Duration.ofDays(1).toMillis();
     long yesterday = nowMillis - day;
+    long before = yesterday - day - unused.toMillis();
     Cells.update(connection, RENEW, yesterday, yesterday - day, yesterday, yesterday);
     return Cells.update(
         connection,
-        "delete from last_known where at_millis < ?",
-        yesterday - day - unused.toMillis());
+        "delete from last_known where at_millis < ? and app not in (select app from last_known where app <> '' and at_millis >= ?)",
+        before,
+        before);
+  }
+
+  static boolean isEmpty(Connection connection) throws SQLException {
+    try (PreparedStatement statement =
+            connection.prepareStatement("select 1 from last_known limit 1");
+        ResultSet row = statement.executeQuery()) {
+      return !row.next();
+    }
   }
 
   /** Returns the facts of a target that other instances wrote. */

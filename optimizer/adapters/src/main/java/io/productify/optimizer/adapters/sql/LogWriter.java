@@ -8,6 +8,7 @@ import io.productify.optimizer.pipeline.ShadowPlan;
 import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.view.decisions.LogQueue;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -45,6 +46,9 @@ public final class LogWriter implements LogQueue, AutoCloseable {
 
   private static final long LAST_TRIES_MILLIS = 100;
 
+  private static final String BLOCKED =
+      "a reader keeps a query open, so the write-ahead log cannot shrink (end that query; fuser names the programs that have the file open)";
+
   private final Database database;
   private final Settings settings;
   private final InstantSource clock;
@@ -64,6 +68,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
 
   private volatile long deadlineNanos = Long.MAX_VALUE;
   private Consumer<StateRecord> restore = fact -> {};
+  private Runnable saveAgain = () -> {};
   private long factsDueNanos;
 
   /**
@@ -95,7 +100,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     this.settings = settings;
     this.clock = clock;
     this.nanoTime = nanoTime;
-    this.store = new Store(database);
+    this.store = new Store(database, clock);
     this.rows = new LinkedBlockingQueue<>(settings.queue());
     this.facts = new WaitingFacts(KINDS_ALIKE * settings.facts());
     this.status = new WriterStatus(settings.queue());
@@ -113,6 +118,14 @@ public final class LogWriter implements LogQueue, AutoCloseable {
   public void start(Consumer<StateRecord> restore) {
     this.restore = restore;
     thread.start();
+  }
+
+  /**
+   * Sets what saves all state again when the store turns out to have none. Call it before the
+   * start.
+   */
+  public void whenEmpty(Runnable saveAgain) {
+    this.saveAgain = saveAgain;
   }
 
   /** Waits until the facts of earlier runs are restored, and tells whether they are. */
@@ -170,7 +183,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
 
   /** Returns those of the stored facts that are later than the ones that wait here. */
   List<StateRecord> later(List<Known> stored) {
-    return facts.later(stored);
+    return facts.later(stored, clock.millis());
   }
 
   /** Returns a store with its own connection, for a thread that reads the facts of others. */
@@ -230,14 +243,26 @@ public final class LogWriter implements LogQueue, AutoCloseable {
       }
       boolean last = isStopping();
       try {
-        boolean deletes = makeRoom(cleaner, last);
+        restore();
+        boolean blocked =
+            store.isLogBlocked(status.size().map(StoreSize::mostLogBytes).orElse(Long.MAX_VALUE));
+        boolean deletes = !last && !blocked && cleaner.step(clock.millis(), now());
         waits = !deletes;
         if (deletes && !status.isUp()) {
           continue;
         }
-        cleaner.written(write(rows.stream().limit(cleaner.batchRows()).toList()));
+        // The facts have a transaction of their own, so that no trouble with the rows holds them
+        // up.
+        int saved = writeFacts();
+        cleaner.written(saved);
+        if (blocked) {
+          cleaner.measure(now());
+          throw database.unavailable(new SQLException(BLOCKED));
+        }
+        cleaner.written(write(rows.stream().limit(cleaner.batchRows()).toList(), saved > 0));
         cleaner.written(frames.writeTo(store));
         if (last && rows.isEmpty()) {
+          writeFacts();
           return;
         }
       } catch (LogUnavailableException e) {
@@ -261,44 +286,57 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     }
   }
 
-  /** Does all that comes before a write, and tells whether more rows are to be deleted. */
-  private boolean makeRoom(Cleaner cleaner, boolean last) {
+  private void restore() {
+    if (isRestored()) {
+      return;
+    }
     try {
-      restore();
-      return !last && cleaner.step(clock.millis(), now());
+      List<Known> stored = store.facts(settings.facts());
+      status.succeeded(depth());
+      restore(stored);
     } catch (LogUnavailableException e) {
-      if (database.isSqlite() && database.isFull(e)) {
-        FullVolume.rebuildIfFilled(database);
-      }
+      FullVolume.facts(database, settings.facts()).ifPresent(this::restore);
       throw e;
     }
   }
 
-  private void restore() {
-    if (!isRestored()) {
-      facts.later(store.facts(settings.facts())).forEach(restore);
-      status.succeeded(depth());
-      restored.countDown();
-    }
+  private void restore(List<Known> stored) {
+    later(stored).forEach(restore);
+    restored.countDown();
   }
 
-  /** Returns the number of rows and facts. */
-  private int write(List<Row> batch) {
+  /** Returns their number. */
+  private int writeFacts() {
+    boolean empty = store.takeFoundEmpty();
+    if (empty) {
+      saveAgain.run();
+    }
     long now = now();
-    boolean allFacts = isStopping() || now - factsDueNanos >= 0;
-    List<WaitingFacts.Waiting> due = facts.due(allFacts);
-    if (batch.isEmpty() && due.isEmpty()) {
+    boolean all = empty || isStopping() || now - factsDueNanos >= 0;
+    List<WaitingFacts.Waiting> due = facts.due(all);
+    if (!due.isEmpty()) {
+      store.write(List.of(), due.stream().map(WaitingFacts.Waiting::known).toList());
+      facts.done(due);
+      store.takeConflicts().forEach(restore);
+      factsDueNanos = all ? now + FACTS_NANOS : factsDueNanos;
+    }
+    return due.size();
+  }
+
+  /**
+   * Returns the number of rows. The store counts as up once it has taken them, or facts without
+   * any.
+   */
+  private int write(List<Row> batch, boolean tookFacts) {
+    if (batch.isEmpty() && !tookFacts) {
       return 0;
     }
-    int refused = store.write(batch, due.stream().map(WaitingFacts.Waiting::known).toList());
-    facts.done(due);
-    store.takeConflicts().forEach(restore);
+    int refused = batch.isEmpty() ? 0 : store.write(batch, List.of());
     batch.forEach(row -> rows.remove());
-    factsDueNanos = allFacts ? now + FACTS_NANOS : factsDueNanos;
     status.drop(WriterStatus.Drop.REFUSED, refused);
     status.succeeded(depth());
     status.written(batch.size() - refused);
-    return batch.size() + due.size();
+    return batch.size();
   }
 
   /** Writes the waiting rows as far as time allows; the others are dropped and counted. */

@@ -4,9 +4,12 @@ import io.productify.optimizer.adapters.recording.FrameStore;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
+import java.nio.file.Files;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -23,23 +26,30 @@ final class Store implements AutoCloseable {
   private static final Logger LOG = Logger.getLogger(LogWriter.class);
 
   private final Database database;
+  private final InstantSource clock;
   private final String writtenBy;
   private final List<StateRecord> conflicts = new ArrayList<>();
   private @Nullable Connection open;
+  private boolean foundEmpty;
 
   /** Creates the store of a new instance. */
   Store(Database database) {
-    this(database, UUID.randomUUID().toString());
+    this(database, InstantSource.system());
   }
 
-  private Store(Database database, String writtenBy) {
+  Store(Database database, InstantSource clock) {
+    this(database, clock, UUID.randomUUID().toString());
+  }
+
+  private Store(Database database, InstantSource clock, String writtenBy) {
     this.database = database;
+    this.clock = clock;
     this.writtenBy = writtenBy;
   }
 
   /** Returns a store of the same instance with its own connection, for another thread. */
   Store another() {
-    return new Store(database, writtenBy);
+    return new Store(database, clock, writtenBy);
   }
 
   /** The statements of one transaction. */
@@ -71,12 +81,17 @@ final class Store implements AutoCloseable {
   }
 
   private Connection connection() throws SQLException {
+    if (database.isSqlite() && Files.notExists(database.file())) {
+      // An open connection would go on writing to the removed file.
+      close();
+    }
     Connection current = open;
     if (current == null) {
       current = database.openForWriting();
       open = current;
       begin(current);
       Schema.bringUpToDate(current, database.isSqlite());
+      foundEmpty |= LastKnownTable.isEmpty(current);
       commit(current);
     }
     return current;
@@ -133,8 +148,10 @@ final class Store implements AutoCloseable {
       conflicts.addAll(
           transaction(
               connection -> {
-                DecisionTable.write(connection, rows);
-                return LastKnownTable.write(connection, facts, writtenBy);
+                if (!rows.isEmpty()) {
+                  DecisionTable.write(connection, rows);
+                }
+                return LastKnownTable.write(connection, facts, writtenBy, clock.millis());
               }));
       return true;
     } catch (LogUnavailableException e) {
@@ -142,6 +159,30 @@ final class Store implements AutoCloseable {
         return false;
       }
       throw e;
+    }
+  }
+
+  /** Tells whether a connection has found no saved state since the last call. */
+  boolean takeFoundEmpty() {
+    boolean taken = foundEmpty;
+    foundEmpty = false;
+    return taken;
+  }
+
+  /**
+   * Writes a write-ahead log above a size back into the file, and tells whether a reader prevents
+   * that.
+   */
+  boolean isLogBlocked(long mostBytes) {
+    if (!database.isSqlite() || StoreSize.logBytes(database) <= mostBytes) {
+      return false;
+    }
+    try (Statement statement = connection().createStatement();
+        ResultSet pages = statement.executeQuery("pragma wal_checkpoint(passive)")) {
+      return pages.next() && pages.getLong("checkpointed") < pages.getLong("log");
+    } catch (SQLException e) {
+      close();
+      throw database.unavailable(e);
     }
   }
 

@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.sql;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,9 +15,10 @@ import java.util.OptionalInt;
  * The size of the store and its limit.
  *
  * @param bytes the data and indexes, without free pages, which new rows use again
- * @param limitBytes {@link Long#MAX_VALUE} if there is no limit
+ * @param logBytes the write-ahead log of SQLite
+ * @param limitBytes that of the data; {@link Long#MAX_VALUE} if there is none
  */
-public record StoreSize(long bytes, long limitBytes) {
+public record StoreSize(long bytes, long logBytes, long limitBytes) {
 
   /** More than a decision takes with its indexes. It converts between rows and bytes. */
   static final int ROW_BYTES = 4096;
@@ -29,6 +31,9 @@ public record StoreSize(long bytes, long limitBytes) {
   /** The entries of a row in PostgreSQL's indexes, which are half empty after deletions. */
   private static final int INDEX_BYTES = 600;
 
+  /** The rows of PostgreSQL are counted in a sample of about this size from each table. */
+  private static final long SAMPLED_BYTES = 16 * MEGABYTE;
+
   /** Each table that grows. */
   private static final List<String> TABLES =
       List.of("decisions", "decision_shadows", "recorded_frames", "last_known");
@@ -39,17 +44,29 @@ public record StoreSize(long bytes, long limitBytes) {
     long configured = megabytes.isPresent() ? MEGABYTE * megabytes.getAsInt() : Long.MAX_VALUE;
     try (Statement statement = connection.createStatement()) {
       if (!database.isSqlite()) {
-        return new StoreSize(postgresqlBytes(statement, configured), configured);
+        return new StoreSize(postgresqlBytes(statement, configured), 0, configured);
       }
       long page = number(statement, "pragma page_size");
       long file = page * number(statement, "pragma page_count");
+      long log = logBytes(database);
       long room =
           Math.min(
-              file + freeBytes(database.file()), page * number(statement, "pragma max_page_count"));
+              file + log + freeBytes(database.file()),
+              page * number(statement, "pragma max_page_count"));
       return new StoreSize(
           file - page * number(statement, "pragma freelist_count"),
+          log,
           Math.min(configured, (long) (SHARE_OF_THE_ROOM * room)));
     }
+  }
+
+  static long logBytes(Database database) {
+    return new File(database.file() + "-wal").length();
+  }
+
+  /** The write-ahead log may take half of its reserve, and the saved state needs the rest. */
+  long mostLogBytes() {
+    return (long) ((1 - SHARE_OF_THE_ROOM) / 2 * limitBytes);
   }
 
   static long freeBytes(Path file) throws SQLException {
@@ -62,7 +79,8 @@ public record StoreSize(long bytes, long limitBytes) {
 
   /**
    * PostgreSQL's files do not shrink after a deletion. So once they exceed the limit, the size is
-   * estimated from the number of rows and the mean size of the newest.
+   * estimated from the number of rows in a sample and the mean size of the newest. The count in its
+   * statistics would not show a deletion for a minute or more.
    */
   private static long postgresqlBytes(Statement statement, long limit) throws SQLException {
     long files = 0;
@@ -74,14 +92,17 @@ public record StoreSize(long bytes, long limitBytes) {
     }
     long rows = 0;
     for (String table : TABLES) {
+      long bytes = number(statement, "select pg_relation_size('%s')".formatted(table));
+      double share = Math.min(1, (double) SAMPLED_BYTES / Math.max(1, bytes));
       rows +=
           number(
               statement,
               """
-              select (select count(*) from %1$s) * (%2$d + coalesce(avg(pg_column_size(newest.*)), 0))::bigint
+              select ((select count(*) from %1$s tablesample system (100 * %3$s) repeatable (0)) / %3$s
+                * (%2$d + coalesce(avg(pg_column_size(newest.*)), 0)))::bigint
               from (select * from %1$s order by at_millis desc limit 200) as newest
               """
-                  .formatted(table, INDEX_BYTES));
+                  .formatted(table, INDEX_BYTES, share));
     }
     return Math.min(files, rows);
   }

@@ -81,15 +81,16 @@ final class WaitingFacts {
   }
 
   /** Returns those of the stored facts that are later than the ones that wait here. */
-  List<StateRecord> later(List<Known> stored) {
-    return stored.stream().filter(this::isLater).map(Known::fact).toList();
+  List<StateRecord> later(List<Known> stored, long nowMillis) {
+    return stored.stream().filter(each -> isLater(each, nowMillis)).map(Known::fact).toList();
   }
 
-  private boolean isLater(Known stored) {
+  private boolean isLater(Known stored, long nowMillis) {
     Waiting own = like(stored.fact()).get(stored.fact().key());
     // A document is judged by its version.
     return own == null
         || stored.fact() instanceof StateRecord.Document
-        || own.known().atMillis() < stored.atMillis();
+        || (own.known().atMillis() < stored.atMillis()
+            && stored.atMillis() <= nowMillis + LastKnownTable.SKEW_MILLIS);
   }
 }

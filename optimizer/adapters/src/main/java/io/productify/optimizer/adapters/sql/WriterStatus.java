@@ -1,6 +1,7 @@
 package io.productify.optimizer.adapters.sql;
 
 import io.productify.optimizer.view.decisions.LogUnavailableException;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
@@ -104,8 +105,14 @@ public final class WriterStatus {
         && evicted.merge(kind, (long) rows, Long::sum) == rows
         && kind == Eviction.OLDEST) {
       LOG.warn(
-          "decision log: the database is too small for optimizer.decisions.retention-days, so its oldest changes are deleted; enlarge its volume, or raise optimizer.decisions.max-megabytes if it is set");
+          "decision log: the database is too small for optimizer.decisions.retention-days, so its oldest changes are deleted; raise optimizer.decisions.max-megabytes, or enlarge its volume");
     }
+  }
+
+  void oversized(long megabytes, int limit, Duration wait) {
+    LOG.warnf(
+        "decision log: the database has %d MB, and its default limit is %d MB. In %d days, rows will be deleted to keep that limit; set optimizer.decisions.max-megabytes to choose another",
+        megabytes, limit, wait.toDays());
   }
 
   /** Returns the size of the store as it was last measured. */

@@ -33,13 +33,16 @@ class DatabaseTest {
         "data/decisions.db",
         "jdbc:sqlite:",
         "jdbc:sqlite::memory:",
-        "jdbc:mysql://db/optimizer"
+        "jdbc:mysql://db/optimizer",
+        "jdbc:postgresql://me:hush/optimizer",
+        "jdbc:postgresql://db/optimizer;secret=hush",
+        "db:5432:optimizer:me:hush"
       })
   void anythingElseIsRefusedWithTheKey(String url) {
     assertThatThrownBy(() -> new Database(url, NOBODY))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("optimizer.decisions.url must be none, jdbc:sqlite:FILE")
-        .hasMessageEndingWith("was " + url);
+        .hasMessageNotContaining("hush");
   }
 
   @ParameterizedTest
@@ -48,7 +51,10 @@ class DatabaseTest {
         "jdbc:postgresql://me:hush@db/optimizer",
         "jdbc:postgresql://db/optimizer?user=me&password=hush",
         "jdbc:postgresql://db/optimizer?PASSWORD=hush",
-        "postgresql://me:hush@db/optimizer"
+        "postgresql://me:hush@db/optimizer",
+        "postgresql://me:ab/hush@db/optimizer",
+        "host=db user=me password=hush",
+        "jdbc:postgresql://db/optimizer;user=me;password=hush"
       })
   void credentialsInTheAddressAreRefusedAndNotRepeated(String url) {
     assertThatThrownBy(() -> new Database(url, NOBODY))

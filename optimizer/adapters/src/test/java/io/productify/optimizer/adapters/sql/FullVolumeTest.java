@@ -1,7 +1,6 @@
 package io.productify.optimizer.adapters.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.state.StateRecord;
@@ -10,15 +9,17 @@ import io.productify.optimizer.view.decisions.Decisions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.junit.jupiter.api.AfterEach;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store on a small file system of its own, which only root can mount. */
 @Tag("slow")
@@ -29,78 +30,63 @@ class FullVolumeTest {
 
   @TempDir private Path volume;
 
+  @AutoClose private SmallVolume mounted;
+
   @BeforeEach
-  void mount() throws IOException, InterruptedException {
-    run("mount", "-t", "tmpfs", "-o", "size=32m", "store", volume.toString());
-  }
-
-  @AfterEach
-  void unmount() throws IOException, InterruptedException {
-    run("umount", "--lazy", volume.toString());
-  }
-
-  private static void run(String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    assertThat(process.inputReader().lines()).as("output of " + command[0]).isEmpty();
-    assertThat(process.waitFor()).isZero();
+  void mount() {
+    mounted = new SmallVolume(volume, 16);
   }
 
   private Database database() {
-    return new Database("jdbc:sqlite:" + volume.resolve("log.db"), Optional.empty());
+    return at(volume.resolve("log.db"));
   }
 
-  private void writeMore(int first, int rows) {
+  @Test
+  void aStoreThatHasFilledItsVolumeStaysWholeAndGoesOnWithMoreRoom() {
+    int rows = Writers.fill(database(), LEARNED);
     List<StateRecord> restored = new CopyOnWriteArrayList<>();
-    try (LogWriter writer = Writers.writer(database(), rows)) {
+
+    try (LogWriter writer = Writers.writer(database(), 1000)) {
       writer.start(restored::add);
-      for (int n = 0; n < rows; n++) {
-        writer.add(Writers.made(first + n));
-      }
-      Await.until("all are written", () -> writer.status().written() == rows);
+      assertThat(writer.awaitRestored(Await.LIMIT)).isTrue();
+      IntStream.range(rows, rows + 1000).forEach(n -> writer.add(Writers.made(n)));
+      mounted.resize(36_000_000);
+      Await.until("all are written", () -> writer.status().written() == 1000);
     }
+
     assertThat(restored).singleElement().extracting("text").isEqualTo("learned");
-  }
-
-  @Test
-  void aStoreThatHasFilledItsVolumeFreesRoomAndKeepsItsState() throws SQLException {
-    int rows = Writers.fill(database(), LEARNED);
-
-    writeMore(rows, 1000);
-
-    assertThat(StoreSize.freeBytes(volume)).isGreaterThan(10_000_000);
+    assertThat(new SqlDecisionLog(database()).decision(Decisions.id(0))).isPresent();
     assertThat(new SqlDecisionLog(database()).decision(Decisions.id(rows - 1))).isPresent();
-    writeMore(rows + 1000, 1);
   }
 
-  @Test
-  void soDoesOneWhoseWriteAheadLogTakesHalfOfTheVolume() throws IOException, InterruptedException {
-    run("mount", "-o", "remount,size=8m", volume.toString());
-    int rows = Writers.fill(database(), LEARNED);
-    assertThat(Files.size(volume.resolve("log.db-wal"))).isGreaterThan(3_000_000);
-
-    writeMore(rows, 10);
-  }
-
-  @Test
-  void aVolumeThatOtherFilesHaveFilledIsNoReasonToRebuild() throws IOException {
-    Files.write(volume.resolve("backup"), new byte[16 << 20]);
-    int rows = Writers.fill(database(), LEARNED);
-
-    FullVolume.rebuildIfFilled(database());
-
-    assertThat(Writers.written(database())).isEqualTo(rows);
-  }
-
-  @Test
-  void aFileThatAnotherInstanceHasOpenIsNotRebuilt() {
-    int rows = Writers.fill(database(), LEARNED);
-
-    try (Store other = new Store(database())) {
-      assertThat(other.facts(1)).hasSize(1);
-      assertThatThrownBy(() -> FullVolume.rebuildIfFilled(database()))
-          .hasMessageContaining("its volume is full, so enlarge it");
+  @ParameterizedTest
+  @ValueSource(strings = {"dca8f1a", "eb7befb", "9951f2bf", "ceeef472", "382c7073", "06ccf107"})
+  void aReleasedStoreWithoutAnyRoomGivesItsStateAndIsMigratedLater(
+      String release, @TempDir Path roomy) throws IOException {
+    List<StateRecord> expected;
+    try (Store store = new Store(at(ReleasedStore.copy(release, roomy)))) {
+      expected = StoreContract.facts(store, 100);
     }
+    Path file = ReleasedStore.copy(release, volume);
+    int rows = Writers.written(at(file));
+    mounted.resize(Files.size(file));
+    List<StateRecord> restored = new CopyOnWriteArrayList<>();
 
-    assertThat(Writers.written(database())).isEqualTo(rows);
+    try (LogWriter writer = Writers.writer(at(file), 10)) {
+      writer.start(restored::add);
+      assertThat(writer.awaitRestored(Await.LIMIT)).isTrue();
+      assertThat(restored).containsExactlyInAnyOrderElementsOf(expected);
+      assertThat(writer.status().isUp()).isFalse();
+      assertThat(Files.readAllBytes(file)).isEqualTo(ReleasedStore.bytes(release, "decisions.db"));
+
+      writer.add(Writers.made(0));
+      mounted.resize(16_000_000);
+      Await.until("the row is written", () -> writer.status().written() == 1);
+    }
+    assertThat(Writers.written(at(file))).isEqualTo(rows + 1);
+  }
+
+  private static Database at(Path file) {
+    return new Database("jdbc:sqlite:" + file, Optional.empty());
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.testing.Await;
 import io.productify.optimizer.view.decisions.Decisions;
@@ -12,6 +13,11 @@ import io.productify.optimizer.view.decisions.LogUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -19,9 +25,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -262,24 +270,121 @@ class LogWriterTest {
 
   @Test
   void oldRowsAreForgottenAsTimePasses() throws InterruptedException {
-    try (LogWriter earlier = Writers.writer(place(), 10)) {
+    try (LogWriter earlier = Writers.writer(place(), 100)) {
       start(earlier);
-      for (int n = 0; n < 4; n++) {
-        earlier.add(Decisions.planned(n, 5));
+      for (int hour = 0; hour < 50; hour++) {
+        earlier.add(Decisions.planned(3600 * hour, 5));
       }
     }
     LogWriter.Settings aDay =
         new LogWriter.Settings(100, Writers.keeping(Duration.ofDays(1)), 100, Await.LIMIT);
-    InstantSource noonAndADay =
-        InstantSource.fixed(Decisions.NOON.plus(Duration.ofDays(1)).plusSeconds(2));
-    try (LogWriter writer = new LogWriter(place(), aDay, noonAndADay, System::nanoTime)) {
+    InstantSource later = InstantSource.fixed(Decisions.NOON.plus(Duration.ofHours(50)));
+    try (LogWriter writer = new LogWriter(place(), aDay, later, System::nanoTime)) {
 
       start(writer);
       assertThat(writer.awaitRestored(Await.LIMIT)).isTrue();
-      Await.until("the first two are gone", () -> Writers.written(place()) == 2);
+      Await.until("the first two are gone", () -> Writers.written(place()) == 48);
     }
     SqlDecisionLog log = new SqlDecisionLog(place());
-    assertThat(log.decision(Decisions.id(1))).isEmpty();
-    assertThat(log.decision(Decisions.id(2))).isPresent();
+    assertThat(log.decision(Decisions.id(3600))).isEmpty();
+    assertThat(log.decision(Decisions.id(7200))).isPresent();
+  }
+
+  @Test
+  void anOpenQueryHoldsBackTheRowsButNotTheState() throws SQLException {
+    Retention small =
+        new Retention(Duration.ofDays(10_000), Duration.ofDays(10_000), OptionalInt.of(5), 1);
+    StateRecord asked = new StateRecord.AskedCount(ScalingTarget.of("web", "shop", "server"), 3);
+    try (LogWriter writer =
+        Writers.writer(place(), new LogWriter.Settings(2000, small, 100, Await.LIMIT))) {
+      start(writer);
+      writer.add(Writers.made(0));
+      writer.add(Writers.made(1));
+      Await.until("two rows are written", () -> writer.status().written() == 2);
+
+      try (Connection reader = place().openForReading();
+          Statement statement = reader.createStatement();
+          ResultSet row = statement.executeQuery("select * from decisions")) {
+        assertThat(row.next()).isTrue();
+        IntStream.range(2, 2000).forEach(n -> writer.add(Writers.made(n)));
+        Await.until("the rows wait", () -> !writer.status().isUp());
+        writer.remember(asked, Instant.now());
+        Await.until("the state is saved", writer.written(asked.key())::isDone);
+
+        assertThat(writer.depth()).isGreaterThan(1000);
+        assertThat(writer.status().size().orElseThrow().logBytes()).isBetween(250_000L, 1_000_000L);
+      }
+      Await.until("all are written", () -> writer.status().written() == 2000);
+    }
+    assertThat(Writers.written(place())).isEqualTo(2000);
+    assertThat(restored(place())).containsExactly(asked);
+  }
+
+  @Test
+  void aFileThatReplacesARemovedOneGetsAllStateInMemory() throws IOException {
+    ScalingTarget idle = ScalingTarget.of("web", "idle", "server");
+    List<StateRecord> known =
+        List.of(
+            new StateRecord.AskedCount(idle, 3),
+            new StateRecord.ResponseTime("idle", 0.5),
+            new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 64)),
+            new StateRecord.LatencyLimit(0.2, idle, 80),
+            new StateRecord.Document(idle, 1, 1, "replica.startup_seconds 90\n"));
+    try (LogWriter writer = Writers.writer(place(), 10)) {
+      ApplicationRegistry states = new ApplicationRegistry(10, writer::remember);
+      writer.whenEmpty(() -> states.saveAgain(Instant.now()));
+      writer.start(states::restore);
+      writer.add(Writers.made(0));
+      Await.until("the first row is written", () -> writer.status().written() == 1);
+      known.forEach(states::restore);
+
+      Files.move(folder.resolve("log"), folder.resolve("removed"));
+      writer.add(Writers.made(1));
+    }
+
+    assertThat(restored(place()))
+        .hasSize(known.size())
+        .containsAll(known.subList(0, 4))
+        .anyMatch(
+            fact ->
+                fact instanceof StateRecord.Document learned
+                    && learned.text().contains("replica.startup_seconds 90"));
+  }
+
+  @Test
+  void aDamagedTableOfDecisionsKeepsNoStateFromBeingSaved() throws SQLException {
+    StateRecord asked = new StateRecord.AskedCount(ScalingTarget.of("web", "shop", "server"), 3);
+    assertThat(restored(place())).isEmpty();
+    ReleasedStore.execute(place(), "drop table decisions");
+
+    try (LogWriter writer =
+        Writers.writer(
+            place(), new LogWriter.Settings(10, Writers.FOR_EVER, 100, Duration.ofMillis(1)))) {
+      writer.add(Writers.made(0));
+      writer.remember(asked, Instant.now());
+      start(writer);
+      Await.until("the state is saved", writer.written(asked.key())::isDone);
+    }
+
+    assertThat(restored(place())).containsExactly(asked);
+  }
+
+  @Test
+  void onlyItsOwnerCanReadANewFileOrAnOldOne() throws IOException {
+    assertThat(restored(place())).isEmpty();
+    assertThat(permissions("log")).isEqualTo("rwx------");
+    assertThat(permissions("log/log.db")).isEqualTo("rw-------");
+    Files.setPosixFilePermissions(place().file(), PosixFilePermissions.fromString("rw-r--r--"));
+
+    try (Store store = new Store(place())) {
+      assertThat(store.facts(1)).isEmpty();
+      for (String suffix : List.of("", "-wal", "-shm")) {
+        assertThat(permissions("log/log.db" + suffix)).isEqualTo("rw-------");
+      }
+    }
+  }
+
+  private String permissions(String name) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder.resolve(name)));
   }
 }

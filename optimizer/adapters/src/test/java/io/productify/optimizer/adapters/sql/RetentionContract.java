@@ -14,6 +14,8 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -23,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The store keeps its limits in both databases. Time is counted in seconds from a fixed noon. */
 abstract class RetentionContract {
@@ -190,15 +194,96 @@ abstract class RetentionContract {
     store.write(List.of(), StoreContract.known(millis(0), size, used, paused));
     Cleaner cleaner = cleaner(OptionalInt.empty(), 400);
 
-    write(1, n -> Decisions.planned(399 * DAY, 5));
-    clean(cleaner, 400 * DAY);
+    planHourly(SHOP, 398, 401);
+    clean(cleaner, 401 * DAY);
     assertThat(StoreContract.facts(store, 10)).containsExactlyInAnyOrder(size, used, paused);
 
-    clean(cleaner, 799 * DAY);
+    planHourly(ScalingTarget.of("db", "other", "server"), 798, 800);
+    clean(cleaner, 800 * DAY);
     assertThat(StoreContract.facts(store, 10)).containsExactlyInAnyOrder(size, used);
 
-    clean(cleaner, 802 * DAY);
+    planHourly(ScalingTarget.of("db", "other", "server"), 800, 804);
+    clean(cleaner, 804 * DAY);
     assertThat(store.facts(10)).isEmpty();
+  }
+
+  private void planHourly(ScalingTarget target, int fromDay, int toDay) {
+    write(24 * (toDay - fromDay), n -> Decisions.of(fromDay * DAY + n * HOUR, target, 5));
+  }
+
+  @Test
+  void decisionsExpireADayAfterTheirRetention() {
+    planHourly(SHOP, 0, 10);
+
+    clean(cleaner(OptionalInt.empty(), 400), 10 * DAY);
+
+    assertThat(keptSeconds()).startsWith(2 * DAY).hasSize(8 * 24);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {8, 30, 3 * 365})
+  void aClockThatIsAheadDeletesNothing(int days) {
+    store.write(
+        List.of(), StoreContract.known(millis(0), new StateRecord.AskedCount(application(1), 5)));
+    planHourly(SHOP, 0, 7);
+    int wrong = (7 + days) * DAY;
+    // For a day Prometheus has no samples for that time, and then its clock is wrong too.
+    write(24, n -> Decisions.failed(wrong + n * HOUR));
+    write(20, n -> Decisions.planned(wrong + DAY + n * HOUR, 5));
+
+    clean(cleaner(OptionalInt.empty(), 400), wrong + 2 * DAY);
+
+    assertThat(keptSeconds()).hasSize(7 * 24 + 44);
+    assertThat(store.facts(10)).hasSize(1);
+  }
+
+  @Test
+  void aValueFromTheFutureIsReplacedAndANewerOneIsNot() {
+    try (Store corrected = new Store(database(), InstantSource.fixed(Decisions.NOON))) {
+      corrected.write(
+          List.of(), StoreContract.known(millis(1000 * DAY), new StateRecord.AskedCount(SHOP, 8)));
+      corrected.write(
+          List.of(), StoreContract.known(millis(0), new StateRecord.AskedCount(SHOP, 6)));
+      corrected.write(
+          List.of(), StoreContract.known(millis(-HOUR), new StateRecord.AskedCount(SHOP, 4)));
+    }
+
+    assertThat(StoreContract.facts(store, 10)).containsExactly(new StateRecord.AskedCount(SHOP, 6));
+  }
+
+  @Test
+  void stateThatWasSavedWhileTheClockWasBehindDoesNotExpire() {
+    Instant past = Decisions.NOON.minus(Duration.ofDays(1000));
+    for (Instant now : List.of(Decisions.NOON, past)) {
+      store.write(
+          List.of(),
+          StoreContract.known(
+              now.toEpochMilli(), new StateRecord.Document(application(1), 0, 1, "learned")));
+    }
+    store.write(
+        List.of(),
+        StoreContract.known(past.toEpochMilli(), new StateRecord.AskedCount(application(1), 6)));
+    planHourly(SHOP, 0, 2);
+
+    clean(cleaner(OptionalInt.empty(), 400), 2 * DAY);
+
+    assertThat(store.facts(10)).hasSize(2);
+  }
+
+  @Test
+  void aStoreAboveTheDefaultLimitKeepsItsRowsForTheRetentionAndIsThenLimited() {
+    write(4000, n -> Decisions.planned(15 * n, 5));
+    Retention retention =
+        new Retention(Duration.ofDays(7), Duration.ofDays(400), OptionalInt.empty(), 200, 1);
+    Cleaner cleaner =
+        new Cleaner(store, new LogWriter.Settings(1, retention, 100, Duration.ZERO), status, 0);
+
+    clean(cleaner, WEEK - HOUR);
+    assertThat(keptSeconds()).hasSize(4000);
+
+    clean(cleaner, WEEK);
+    assertThat(size().bytes()).isLessThanOrEqualTo(size().limitBytes());
+    assertThat(size().limitBytes()).isEqualTo(1_000_000);
   }
 
   @Test

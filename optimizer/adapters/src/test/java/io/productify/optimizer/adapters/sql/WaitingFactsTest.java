@@ -63,8 +63,9 @@ class WaitingFactsTest {
   @Test
   void whatTheStoreHasCountsUnlessALaterFactWaitsHere() {
     facts.put(asked(4, 10));
-    assertThat(facts.later(List.of(asked(7, 10)))).isEmpty();
-    assertThat(facts.later(List.of(asked(7, 11)))).containsExactly(asked(7, 11).fact());
+    assertThat(facts.later(List.of(asked(7, 10)), 20)).isEmpty();
+    assertThat(facts.later(List.of(asked(7, 11)), 20)).containsExactly(asked(7, 11).fact());
+    assertThat(facts.later(List.of(asked(7, 100_000)), 20)).as("from a wrong clock").isEmpty();
   }
 
   @Test

@@ -144,7 +144,8 @@ abstract class ReleasedStoreContract {
                 .lines()
                 .filter(
                     line ->
-                        !line.matches("replica\\.(capacity|startup_seconds|probe_loss|background|trial).*"))
+                        !line.matches(
+                            "replica\\.(capacity|startup_seconds|probe_loss|background|trial).*"))
                 .toList());
   }
 
@@ -158,7 +159,9 @@ abstract class ReleasedStoreContract {
     SloStatus slo = first.slo().orElseThrow();
     assertThat(slo.served()).isCloseTo(97.182, within(0.01));
     assertThat(slo.measured().orElseThrow().lost()).isCloseTo(2.818, within(0.01));
-    assertThat(first.capacity().orElseThrow().requestsPerSecond()).as("with room below a rate that was tested").isCloseTo(0.8 * 72.76, within(0.01));
+    assertThat(first.capacity().orElseThrow().requestsPerSecond())
+        .as("with room below a rate that was tested")
+        .isCloseTo(0.8 * 72.76, within(0.01));
     assertThat(first.parameters().startupDelaySteps() * first.stepSeconds()).isEqualTo(60);
     assertThat(savedAgain(document).lines()).containsAll(unmigrated(document));
   }
@@ -186,15 +189,16 @@ abstract class ReleasedStoreContract {
         firstDecision(new Scenario().service(new ServiceProfile().countsInside()), document);
 
     assertThat(firstDecision(new Scenario(), document).capacity().orElseThrow().requestsPerSecond())
-        .as("without the release's tenth on top, and with room").isCloseTo(0.8 * 35.76 / 1.1, within(0.01));
+        .as("without the release's tenth on top, and with room")
+        .isCloseTo(0.8 * 35.76 / 1.1, within(0.01));
     assertThat(inside.capacity().orElseThrow().requestsPerSecond()).isLessThan(16);
     assertThat(inside.slo().orElseThrow().served()).isCloseTo(99.9905, within(0.001));
     assertThat(savedAgain(document).lines()).containsAll(unmigrated(document));
   }
 
   /**
-   * {@code CapacityLearnerTest}, {@code LearnedReplicaTest} and {@code ReleasedDocumentTest} show what becomes of the other
-   * lines.
+   * {@code CapacityLearnerTest}, {@code LearnedReplicaTest} and {@code ReleasedDocumentTest} show
+   * what becomes of the other lines.
    */
   private static List<String> unmigrated(String document) {
     return document

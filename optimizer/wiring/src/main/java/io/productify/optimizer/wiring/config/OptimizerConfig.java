@@ -533,9 +533,8 @@ public interface OptimizerConfig {
     int stateRetentionDays();
 
     /**
-     * <a href="reference/decision-log.md#size-limit">Largest size</a> of the database. An SQLite
-     * file never takes more than 90 % of the room on its volume; PostgreSQL has no limit without
-     * this.
+     * <a href="reference/decision-log.md#size-limit">Largest size</a> of the database; 4000 if it
+     * is not set. An SQLite file never takes more than 90 % of the room on its volume.
      */
     OptionalInt maxMegabytes();
 

@@ -215,15 +215,19 @@ public record ReactiveState(
     Set<Trigger> muted = EnumSet.noneOf(Trigger.class);
     triggered.forEach(
         (trigger, at) -> {
-          if (Duration.between(at, now).compareTo(cooldown) < 0) {
+          if (Duration.between(at, now).abs().compareTo(cooldown) < 0) {
             muted.add(trigger);
           }
         });
     return new Timers(
         length(since.up(), now),
         length(since.down(), now),
-        acted.filter(last -> last.to() > last.from()).map(last -> Duration.between(last.at(), now)),
-        acted.filter(last -> last.to() < last.from()).map(last -> Duration.between(last.at(), now)),
+        acted
+            .filter(last -> last.to() > last.from())
+            .map(last -> Duration.between(last.at(), now).abs()),
+        acted
+            .filter(last -> last.to() < last.from())
+            .map(last -> Duration.between(last.at(), now).abs()),
         muted,
         trials);
   }
@@ -263,6 +267,7 @@ public record ReactiveState(
         .filter(
             last ->
                 Duration.between(last.at(), now)
+                        .abs()
                         .compareTo(policy.duration(PolicyField.COOLDOWN_AFTER_UP))
                     < 0)
         .isPresent();
