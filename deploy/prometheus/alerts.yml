@@ -89,6 +89,15 @@ groups:
           summary: 'the decision log is at its size limit, and deletes changes before their retention ends'
           runbook: docs/how-to/runbook.md#productifystoretoosmall
 
+      - alert: ProductifyPolicyFileRefused
+        expr: max(pfy_policy_file_refused) > 0
+        for: 5m
+        labels:
+          severity: ticket
+        annotations:
+          summary: 'the policy file is empty, cut off or invalid, so its previous version stays in use'
+          runbook: docs/how-to/runbook.md#productifypolicyfilerefused
+
       - alert: ProductifyLoadInDoubt
         expr: sum(rate(pfy_safety_corrections_total{kind="doubt"}[5m])) > 0
         for: 15m

@@ -623,6 +623,23 @@ tests:
               summary: 'the decision log is at its size limit, and deletes changes before their retention ends'
               runbook: docs/how-to/runbook.md#productifystoretoosmall
 
+  - name: a refused policy file is a ticket once it has lasted five minutes
+    interval: 1m
+    input_series:
+      - series: pfy_policy_file_refused
+        values: '0x9 1x10'
+    alert_rule_test:
+      - eval_time: 12m
+        alertname: ProductifyPolicyFileRefused
+        exp_alerts: []
+      - eval_time: 16m
+        alertname: ProductifyPolicyFileRefused
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations:
+              summary: 'the policy file is empty, cut off or invalid, so its previous version stays in use'
+              runbook: docs/how-to/runbook.md#productifypolicyfilerefused
+
   - name: a retry storm pages once it has lasted three minutes
     interval: 1m
     input_series:

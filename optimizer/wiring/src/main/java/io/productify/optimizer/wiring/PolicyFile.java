@@ -2,6 +2,7 @@ package io.productify.optimizer.wiring;
 
 import io.productify.optimizer.adapters.file.TextFile;
 import io.productify.optimizer.plan.engine.policy.PolicyCatalog;
+import io.productify.optimizer.view.Excerpt;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -17,7 +18,16 @@ final class PolicyFile {
 
   private static final Set<String> SECTIONS = Set.of("defaults", "templates", "applications");
 
-  private PolicyFile() {}
+  /** YAML's mark for the end of a document. */
+  private static final String END = "...";
+
+  private final Path file;
+  private String acceptedText = "";
+  private List<String> acceptedMistakes = List.of();
+
+  private PolicyFile(Path file) {
+    this.file = file;
+  }
 
   /**
    * Returns the policies, which are read again when the file changes.
@@ -25,18 +35,51 @@ final class PolicyFile {
    * @throws IllegalArgumentException if the file is invalid
    */
   static Supplier<PolicyCatalog> at(Path file) {
-    return new ReloadedFiles<>(List.of(file), () -> read(file));
+    return new ReloadedFiles<>(List.of(file), new PolicyFile(file)::read);
   }
 
-  private static PolicyCatalog read(Path file) {
+  private PolicyCatalog read() {
     try {
-      Object root = PolicyYaml.parse(TextFile.read(file));
-      return root == null ? PolicyCatalog.EMPTY : book(entries("the file", root));
-
+      String text = TextFile.read(file);
+      requireWhole(text);
+      Object root = PolicyYaml.parse(text);
+      PolicyCatalog policies = root == null ? PolicyCatalog.EMPTY : book(entries("the file", root));
+      requireNoNewMistake(policies);
+      acceptedText = text;
+      acceptedMistakes = policies.mistakes();
+      return policies;
     } catch (IOException e) {
       throw invalid("it cannot be read: " + file);
     } catch (YAMLException e) {
       throw invalid("it is not YAML: " + PolicyYaml.explain(e));
+    }
+  }
+
+  /** A failed export or a full disk leaves a part of a file, which may still be valid YAML. */
+  private void requireWhole(String text) {
+    if (text.isBlank()) {
+      throw invalid("it is empty; for no policies, write defaults: {}");
+    }
+    boolean shortened =
+        acceptedText.strip().startsWith(text.strip()) && !acceptedText.strip().equals(text.strip());
+    boolean inALine =
+        acceptedText.endsWith("\n")
+            && !text.endsWith("\n")
+            && !acceptedText.strip().equals(text.strip());
+    if ((shortened || inALine) && !text.strip().endsWith(END)) {
+      throw invalid("it seems to be cut off; if it is whole, end it with the line " + END);
+    }
+  }
+
+  /** A mistyped key or value would drop the limit that it had set. */
+  private void requireNoNewMistake(PolicyCatalog policies) {
+    if (acceptedText.isEmpty()) {
+      return;
+    }
+    for (String mistake : policies.mistakes()) {
+      if (!acceptedMistakes.contains(mistake)) {
+        throw invalid(Excerpt.line(mistake));
+      }
     }
   }
 

@@ -23,6 +23,7 @@ public final class ReloadedFiles<T> implements Supplier<T> {
   private final Supplier<T> reader;
   private List<Version> versions;
   private T value;
+  private boolean refused;
 
   /**
    * The attributes that show whether a file has changed.
@@ -68,11 +69,19 @@ public final class ReloadedFiles<T> implements Supplier<T> {
       versions = now;
       try {
         value = reader.get();
+        refused = false;
         LOG.infof("%s was read again", files.get(0));
       } catch (IllegalArgumentException e) {
+        refused = true;
         LOG.warnf("the previous content stays in use: %s", e.getMessage());
       }
     }
     return value;
+  }
+
+  /** Tells whether the present content of the files is not in use. */
+  public synchronized boolean isRefused() {
+    var unused = get();
+    return refused;
   }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,30 @@ class PolicyFileTest {
   }
 
   @Test
+  void noPartOfTheFileAndNoNewMistakeChangesALimit() throws IOException {
+    String good = "defaults:\n  min_replicas: 3\napplications:\n  shop:\n    max_replicas: 12\n";
+    ReloadedFiles<PolicyCatalog> file = (ReloadedFiles<PolicyCatalog>) PolicyFile.at(write(good));
+    PolicyCatalog before = file.get();
+    List<String> refused =
+        new ArrayList<>(
+            List.of(
+                good.replace("12", "twelve"),
+                good.replace("max_", "most_"),
+                good.replace("12\n", "2")));
+    IntStream.range(0, good.length() - 1).forEach(length -> refused.add(good.substring(0, length)));
+
+    for (String text : refused) {
+      write(text);
+      assertThat(file.get()).as(text).isEqualTo(before);
+      assertThat(file.isRefused()).as(text).isTrue();
+    }
+
+    write("defaults:\n  min_replicas: 3\n...\n");
+    assertThat(file.isRefused()).isFalse();
+    assertThat(file.get().applications()).isEmpty();
+  }
+
+  @Test
   void aFileThatIsGoneLeavesTheLastGoodOne() throws IOException {
     Path path = write(BOTH);
     Supplier<PolicyCatalog> file = PolicyFile.at(path);
@@ -103,6 +128,7 @@ class PolicyFileTest {
         "defaults: 7 | defaults must hold keys with values",
         "templates: {web: 7} | template web must hold keys with values",
         "defaults: {pool: } | pool has no value",
+        "'' | it is empty; for no policies, write defaults: {}",
         "- 7 | the file must hold keys with values"
       })
   void aFileThatMakesNoSenseStopsTheStartAndSaysWhy(String text, String why) throws IOException {
@@ -158,7 +184,7 @@ class PolicyFileTest {
   }
 
   @Test
-  void anEmptyFileSaysNothing() throws IOException {
+  void aFileOfCommentsSaysNothing() throws IOException {
     assertThat(PolicyFile.at(write("# nothing yet\n")).get()).isEqualTo(PolicyCatalog.EMPTY);
   }
 }
