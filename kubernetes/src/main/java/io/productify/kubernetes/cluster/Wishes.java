@@ -1,6 +1,9 @@
 package io.productify.kubernetes.cluster;
 
 import io.productify.client.Json;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -43,13 +46,29 @@ public record Wishes(
   /** Returns these wishes, with those of a wider scope where they are silent. */
   public Wishes or(Wishes wider) {
     Map<String, String> nearest = new TreeMap<>(wider.pauses);
-    nearest.putAll(pauses);
+    pauses.forEach((key, own) -> nearest.merge(key, own, Wishes::inForce));
     return new Wishes(
         mode.isEmpty() ? wider.mode : mode,
         serviceLevel.isEmpty() ? wider.serviceLevel : serviceLevel,
         load.isEmpty() ? wider.load : load,
         maxWait.isEmpty() ? wider.maxWait : maxWait,
         nearest);
+  }
+
+  /** Only false exempts a workload from a wider pause. Otherwise the later end applies. */
+  private static String inForce(String wider, String own) {
+    return !own.strip().equalsIgnoreCase("false") && end(wider).isAfter(end(own)) ? wider : own;
+  }
+
+  /** The optimizer takes an end that it cannot read for a pause without one. */
+  private static Instant end(String pause) {
+    try {
+      return pause.strip().equalsIgnoreCase("false")
+          ? Instant.MIN
+          : OffsetDateTime.parse(pause.strip()).toInstant();
+    } catch (DateTimeException e) {
+      return Instant.MAX;
+    }
   }
 
   public Wishes withoutMaxWait() {

@@ -168,7 +168,7 @@ class KeeperTest {
   }
 
   @Test
-  void aPauseOfTheNamespaceHoldsUnlessTheWorkloadHasItsOwn() {
+  void aPauseOfTheNamespaceOutlastsAnExpiredOneAndOnlyFalseExempts() {
     cluster.ofNamespace =
         new Wishes(
             "assist",
@@ -176,7 +176,17 @@ class KeeperTest {
             "cpu",
             "",
             Map.of(Wishes.PAUSE_SCALE_DOWN, "2026-01-05T08:00:00Z", Wishes.PAUSE_SCALE_UP, "true"));
-    cluster.ofWorkload = new Wishes("", "", "", "", Map.of(Wishes.PAUSE_SCALE_UP, "false"));
+    cluster.ofWorkload =
+        new Wishes(
+            "",
+            "",
+            "",
+            "",
+            Map.of(
+                Wishes.PAUSE_SCALE_UP,
+                "false",
+                Wishes.PAUSE_SCALE_DOWN,
+                "2025-12-01T08:00:00+01:00"));
 
     assertThat(specs().get(0).at("load/parameters"))
         .isEqualTo(

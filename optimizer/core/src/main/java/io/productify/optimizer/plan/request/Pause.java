@@ -15,7 +15,12 @@ import java.util.Optional;
  */
 public record Pause(Instant downUntil, Instant upUntil) {
 
-  static final SettingType TYPE = SettingType.flag().orEndTime();
+  /** An operator who mistypes an end still means a pause, and only one of that direction. */
+  private static final String UNREADABLE = "unreadable";
+
+  private static final Instant UNREADABLE_END = Instant.MAX.minusSeconds(1);
+
+  static final SettingType TYPE = SettingType.flag().orEndTime(UNREADABLE);
 
   private static final DateTimeFormatter END =
       DateTimeFormatter.ofPattern("' until 'uuuu-MM-dd HH:mm' UTC'", Locale.ROOT)
@@ -24,7 +29,7 @@ public record Pause(Instant downUntil, Instant upUntil) {
   /** Returns the end that a value of {@link #TYPE} stands for. */
   static Instant end(Object value) {
     if (value instanceof String time) {
-      return Instant.parse(time);
+      return time.equals(UNREADABLE) ? UNREADABLE_END : Instant.parse(time);
     }
     return value.equals(true) ? Instant.MAX : Instant.MIN;
   }
@@ -58,6 +63,9 @@ public record Pause(Instant downUntil, Instant upUntil) {
   }
 
   private static String until(Instant end) {
+    if (end.equals(UNREADABLE_END)) {
+      return ", and its end is mistyped: write 2026-01-05T08:00:00Z";
+    }
     return end.equals(Instant.MAX) ? "" : END.format(end);
   }
 }

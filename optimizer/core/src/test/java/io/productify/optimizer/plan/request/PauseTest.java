@@ -1,13 +1,12 @@
 package io.productify.optimizer.plan.request;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Instant;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PauseTest {
 
@@ -37,10 +36,14 @@ class PauseTest {
     assertThat(pause.allowed(5, 8, NOW)).isEqualTo(8);
   }
 
-  @Test
-  void anEndWithoutAZoneIsRefusedWithAnExample() {
-    assertThatThrownBy(() -> Parameter.PAUSE_SCALE_UP.accept("2026-01-05 08:00"))
-        .hasMessage(
-            "must be true or false, or an end such as 2026-01-05T08:00:00Z, was 2026-01-05 08:00");
+  @ParameterizedTest
+  @ValueSource(strings = {"2026-01-05 08:00", "tomorrow"})
+  void aMistypedEndPausesOnlyItsDirectionAndIsNamed(String end) {
+    Pause pause = new PlanningParameters(Map.of(), pausing(end)).pause();
+
+    assertThat(pause.text(NOW))
+        .contains("scale-down is paused, and its end is mistyped: write 2026-01-05T08:00:00Z");
+    assertThat(pause.allowed(5, 3, NOW)).isEqualTo(5);
+    assertThat(pause.allowed(5, 8, NOW)).isEqualTo(8);
   }
 }

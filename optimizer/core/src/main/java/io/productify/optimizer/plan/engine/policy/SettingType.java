@@ -176,12 +176,18 @@ public final class SettingType {
             Durations.parse(text).map(Object.class::cast).orElseGet(() -> fromText.apply(text)));
   }
 
-  /** Returns this type, which also takes a time with its offset, and has it in UTC then. */
-  public SettingType orEndTime() {
+  /**
+   * Returns this type, which also takes a time with its offset, and has it in UTC then. Any other
+   * text becomes a given one.
+   */
+  public SettingType orEndTime(String unreadable) {
     return new SettingType(
         legal + ", or an end such as 2026-01-05T08:00:00Z",
         schema,
-        value -> value instanceof String text ? utc(text) : typed.apply(value),
+        value ->
+            value instanceof String text
+                ? utc(text).or(() -> Optional.of(unreadable))
+                : typed.apply(value),
         fromText);
   }
 
