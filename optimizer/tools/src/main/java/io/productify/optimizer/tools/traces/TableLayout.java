@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,6 +26,22 @@ final class TableLayout {
 
   private static final Pattern INDEX_NAME = Pattern.compile("(?i)|#|id|index|row|no\\.?|result");
 
+  private static final Pattern DATE_PART_NAME =
+      Pattern.compile(
+          "(?i)year|quarter|month|week|day|weekday|day.?of.?(week|month|year)|dow|hour|minute|second");
+
+  /** Such a column tells series apart, although it holds numbers. */
+  private static final Pattern LABEL_NAME =
+      Pattern.compile("(?i)((http|response).?)?(status|code|status.?code)|port|shard|partition");
+
+  private static final Pattern MEAN_NAME = word("average|avg|mean");
+  private static final Pattern SUM_NAME = word("sum|count|samplecount");
+  private static final Pattern SPREAD_NAME =
+      word("min|minimum|max|maximum|median|stddev|p\\d{2}|lower|upper");
+  private static final Pattern LOAD_NAME = word("requests?|reqs?|rps|qps|load|hits");
+  private static final Pattern OTHER_METRIC_NAME =
+      word("cpu|memory|latency|duration|ms|bytes|percent|replicas|pods");
+
   private final List<Row> rows;
   private final List<Row> typical;
   private final int time;
@@ -40,6 +57,10 @@ final class TableLayout {
     int usual = commonest(typical, row -> row.cells().size());
     this.header = namedHeader().or(() -> rowBeforeTheTimes(usual));
     this.width = header.map(row -> row.cells().size()).orElse(usual);
+  }
+
+  private static Pattern word(String alternatives) {
+    return Pattern.compile("(?i)(.*[^a-z0-9])?(" + alternatives + ")([^a-z0-9].*)?");
   }
 
   /** Returns the layout; empty if the rows have no column of times with another beside it. */
@@ -166,30 +187,81 @@ final class TableLayout {
     List<Integer> others = describing();
     List<Integer> named =
         others.stream().filter(column -> VALUE_NAME.matcher(name(column)).matches()).toList();
-    List<Integer> numeric = others.stream().filter(this::isNumeric).toList();
+    List<Integer> numeric =
+        others.stream().filter(column -> isNumeric(column) && !has(column, LABEL_NAME)).toList();
     if (header.isEmpty() && numeric.size() > 1) {
       throw new Mistake(
           "has no header, and several columns of numbers: choose one with --column 2");
     }
     if (!named.isEmpty() || !numeric.isEmpty()) {
-      return named.isEmpty() ? numeric : named;
+      return named.isEmpty() ? ofOneMetric(numeric) : named;
     }
     // The only column that can be meant; reading it says what is wrong with its cells.
     return others.isEmpty() ? besideTheTime() : others.subList(others.size() - 1, others.size());
+  }
+
+  /** Returns the series of one metric, which add up. Of other columns, one must be the obvious. */
+  private List<Integer> ofOneMetric(List<Integer> numeric) {
+    List<Integer> candidates = numeric;
+    if (differ(candidates, OTHER_METRIC_NAME)) {
+      candidates = those(candidates, LOAD_NAME);
+    }
+    if (differ(candidates, SPREAD_NAME)
+        || differ(candidates, MEAN_NAME)
+        || hasSeveralSpreads(candidates)) {
+      candidates = those(candidates, SUM_NAME).isEmpty() ? those(candidates, MEAN_NAME) : List.of();
+    }
+    if (candidates.isEmpty()) {
+      throw new Mistake(
+          "its columns %s are not series of one metric: choose the load with --column",
+          numeric.stream()
+              .limit(5)
+              .map(column -> Mistake.quoted(name(column)))
+              .collect(Collectors.joining(", ")));
+    }
+    return candidates;
+  }
+
+  /** Tells whether only some of the columns have such a name. */
+  private boolean differ(List<Integer> columns, Pattern name) {
+    int count = those(columns, name).size();
+    return count > 0 && count < columns.size();
+  }
+
+  /** Tells whether they are different statistics, such as a minimum and a maximum. */
+  private boolean hasSeveralSpreads(List<Integer> columns) {
+    return columns.stream()
+            .map(column -> SPREAD_NAME.matcher(name(column)))
+            .filter(Matcher::matches)
+            .map(match -> match.group(2))
+            .distinct()
+            .count()
+        > 1;
+  }
+
+  private List<Integer> those(List<Integer> columns, Pattern name) {
+    return columns.stream().filter(column -> has(column, name)).toList();
+  }
+
+  private boolean has(int column, Pattern name) {
+    return name.matcher(name(column)).matches();
   }
 
   /** Returns the columns that may tell series apart. */
   List<Integer> labels(List<Integer> values) {
     boolean oneValueARow = values.stream().allMatch(c -> VALUE_NAME.matcher(name(c)).matches());
     List<Integer> labels = new ArrayList<>(describing());
-    labels.removeIf(column -> values.contains(column) || (!oneValueARow && isNumeric(column)));
+    labels.removeIf(
+        column ->
+            values.contains(column)
+                || (!oneValueARow && isNumeric(column) && !has(column, LABEL_NAME)));
     return labels;
   }
 
-  /** Leaves out row numbers, further times, and an empty column without a name. */
+  /** Leaves out row numbers, further times and their parts, and an empty column without a name. */
   private List<Integer> describing() {
     return besideTheTime().stream()
-        .filter(column -> !INDEX_NAME.matcher(name(column)).matches())
+        .filter(column -> !has(column, INDEX_NAME) && !has(column, DATE_PART_NAME))
         .filter(column -> kind(column) != Kind.DATE && kind(column) != Kind.CLOCK)
         .filter(column -> kind(column) != Kind.EPOCH || !TIME_NAME.matcher(name(column)).matches())
         .filter(

@@ -87,6 +87,10 @@ class ExportsTest {
   @ValueSource(
       strings = {
         "sep=,~\"Time\",\"shop\"~2026-01-01 00:00:00,10~2026-01-01 00:01:00,30~2026-01-01 00:02:00,20",
+        "Time,Minimum,Average,Maximum~1767225600,5,10,15~1767225660,20,30,40~1767225720,10,20,30",
+        "year,month,day,Time,shop~2026,1,1,1767225600,10~2026,1,1,1767225660,30~2026,1,1,1767225720,20",
+        "Time,requests,cpu,latency_ms~1767225600,10,1,80~1767225660,30,3,90~1767225720,20,2,85",
+        "Time,status,requests~1767225600,200,9~1767225600,500,1~1767225660,200,30~1767225660,500,0~1767225720,200,18~1767225720,500,2",
         "Time,200,500~1767225600000,9,1~1767225660000,30,~1767225720000,18,2",
         "Time,errors,Total~1767225600000,1,10~1767225660000,1,30~1767225720000,1,20",
         "Series;Time;Value~a;1767225600;4~a;1767225660;10~a;1767225720;5~b;1767225600;6~b;1767225660;20~b;1767225720;15",
@@ -203,6 +207,15 @@ class ExportsTest {
     Path file = Files.writeString(directory.resolve("large"), "no row\n".repeat(2000));
     assertThatThrownBy(() -> new TraceFile(file, "large", 120_000).read(NONE))
         .hasMessageStartingWith("large: has more than 1000 values, the limit with this heap");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Minimum,Maximum", "Sum,Average", "shop,cpu", "shop p50,shop p99"})
+  void columnsThatDoNotAddUpNeedAChoice(String names) {
+    String table = "Time," + names + "~" + rows(5, i -> (START + 60L * i) + ",1,2");
+
+    assertThatThrownBy(() -> read(table, NONE))
+        .hasMessageContaining("choose the load with --column");
   }
 
   @Test
