@@ -49,6 +49,7 @@ final class SampleReader {
   private final QueryApi client;
   private final Rhythms rhythms;
   private final int offsetSeconds;
+  private final int mostBytes;
   private final Map<String, Known> known;
   private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusMetricsSource.class));
   private volatile Probed probed = new Probed(Double.NaN, new Expiry(0, 0));
@@ -58,7 +59,7 @@ final class SampleReader {
   /**
    * @param series the most that one selector has had
    * @param steadyEpochSecond the end of the last read, if no counter had gone back for long then
-   * @param pause after an answer that was refused or of no use, the time for which the store
+   * @param pause after an answer that was late, refused or of no use, the time for which the store
    *     evaluates the queries
    */
   private record Known(int series, long steadyEpochSecond, Expiry pause) {
@@ -80,6 +81,14 @@ final class SampleReader {
   }
 
   SampleReader(QueryApi client, Rhythms rhythms, ReadLimits limits) {
+    this(client, rhythms, limits, BoundedBody.LIMIT_BYTES / 2);
+  }
+
+  /**
+   * @param mostBytes the largest answer that the samples of one load may have
+   */
+  SampleReader(QueryApi client, Rhythms rhythms, ReadLimits limits, int mostBytes) {
+    this.mostBytes = mostBytes;
     this.client = client;
     this.rhythms = rhythms;
     this.offsetSeconds = limits.offsetSeconds();
@@ -146,7 +155,7 @@ final class SampleReader {
     long filled = PART_BYTES;
     for (Load load : whole.loads()) {
       long bytes = (BYTES_OF_LABELS + BYTES_OF_A_SAMPLE * samples) * known(load).series();
-      if (bytes > BoundedBody.LIMIT_BYTES / 2) {
+      if (bytes > mostBytes) {
         pause(load, whole.wanted().end());
         continue;
       }
@@ -180,6 +189,8 @@ final class SampleReader {
         .onFailure()
         .transform(PrometheusClient::joined)
         .map(answers -> derive(part, queries, answers, closedRanges))
+        .onFailure(QueryFailure::isLate)
+        .invoke(() -> part.loads().forEach(load -> pause(load, part.wanted().end())))
         .onFailure(QueryFailure::isRefusal)
         .recoverWithItem(failure -> refused(part, String.valueOf(failure.getMessage())));
   }
@@ -244,7 +255,7 @@ final class SampleReader {
 
   /** Its series may be many, so it is tried again in a part of its own. */
   private void pause(Load load, Instant now) {
-    known.put(
-        load.key(), new Known(PART_BYTES / BYTES_OF_LABELS / 2, 0, Expiry.usual(load.app(), now)));
+    int series = Math.max(known(load).series(), PART_BYTES / BYTES_OF_LABELS / 2);
+    known.put(load.key(), new Known(series, 0, Expiry.usual(load.app(), now)));
   }
 }

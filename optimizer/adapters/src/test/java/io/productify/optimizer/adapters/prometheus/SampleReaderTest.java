@@ -1,6 +1,7 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -34,7 +36,8 @@ class SampleReaderTest {
           SeriesSettings.defaults());
   private final Rhythms rhythms = new Rhythms(settings);
   private final Pods store = new Pods();
-  private final SampleReader reader = new SampleReader(store, rhythms, settings.limits());
+  private final SampleReader reader =
+      new SampleReader(store, rhythms, settings.limits(), 3_000_000);
   private final List<Load> loads = Stream.of("one", "two").map(this::load).toList();
 
   /** Answers each selector with the same pods in each namespace that it names. */
@@ -44,6 +47,7 @@ class SampleReaderTest {
     private int scrapeSeconds = 15;
     private DoubleUnaryOperator counted = second -> second;
     private List<String> warnings = List.of();
+    private boolean late;
 
     @Override
     public Uni<PrometheusAnswer> range(List<String> asked, String promQl, TimeGrid grid) {
@@ -59,6 +63,9 @@ class SampleReaderTest {
     public Uni<PrometheusAnswer> samples(List<String> asked, String promQl, Instant at) {
       if (promQl.contains("_count")) {
         ofRequests.add(promQl);
+      }
+      if (late) {
+        return Uni.createFrom().failure(new IllegalStateException(new TimeoutException()));
       }
       double[] times =
           DoubleStream.iterate(
@@ -101,15 +108,37 @@ class SampleReaderTest {
 
   /** Returns the queries of the counter of requests. */
   private List<String> read(int second) {
+    assertThat(batch(second).sampled()).hasSize(loads.size());
+    return store.ofRequests;
+  }
+
+  private SampledBatch batch(int second) {
     store.ofRequests.clear();
     TimeGrid grid = TimeGrid.endingAt(NOW.plusSeconds(second), 15, 5);
-    SampledBatch batch =
-        reader
-            .read(loads, new SampleReader.Wanted(grid, List.of(), Dialect.NEWEST))
-            .await()
-            .atMost(Await.LIMIT);
-    assertThat(batch.sampled()).hasSize(loads.size());
-    return store.ofRequests;
+    return reader
+        .read(loads, new SampleReader.Wanted(grid, List.of(), Dialect.NEWEST))
+        .await()
+        .atMost(Await.LIMIT);
+  }
+
+  @Test
+  void aLoadWithTooManySeriesIsNotDownloadedAgain() {
+    store.pods = 3000;
+    read(0);
+
+    for (int second : new int[] {900, 1800, 2700}) {
+      assertThat(batch(second).sampled()).isEmpty();
+      assertThat(store.ofRequests).isEmpty();
+    }
+  }
+
+  @Test
+  void aTimeoutBeginsAPause() {
+    store.late = true;
+    assertThatThrownBy(() -> batch(0)).matches(QueryFailure::isLate);
+
+    assertThat(batch(15).sampled()).isEmpty();
+    assertThat(store.ofRequests).isEmpty();
   }
 
   /** A minute of points, with 40 scrapes or two minutes before them. */
