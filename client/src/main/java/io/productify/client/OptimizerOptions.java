@@ -100,6 +100,10 @@ public final class OptimizerOptions {
   /** Returns a client whose token comes from elsewhere. */
   public OptimizerClient client(Log log, Supplier<String> token) {
     URI address = Http.url("--optimizer", url.replaceAll("/+$", ""));
+    if (url.contains("@") || url.contains("?")) {
+      throw new Failure(
+          "--optimizer must have no user, password or query: the token goes into --token-file");
+    }
     if (!HostNames.hasHost(address)) {
       throw new Failure("--optimizer must name a host; over https, one without an underscore");
     }

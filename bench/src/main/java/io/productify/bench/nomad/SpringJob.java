@@ -25,7 +25,10 @@ record SpringJob(NomadStand stand, Parts parts, String name, OptimizerService op
   void addPolicy() {
     String address = optimizer.address();
     String chosen =
-        address.equals(stand.optimizer().address()) ? "" : "optimizer_url = \"" + address + "\"";
+        address.equals(stand.optimizer().address())
+            ? ""
+            : "optimizer_url = \"%s\"\noptimizer_token = \"%s\""
+                .formatted(address, NomadStand.TOKEN);
     String limit = "concurrency_per_replica = " + Server.SPRING.workers();
     run(POLICIES.of(POLICIES.twoLines("micrometer:" + name, limit, chosen)));
   }

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  */
 public final class NomadStand {
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final String TOKEN = "stand-token";
+  public static final String TOKEN = "stand-token";
 
   private final Scene scene;
   private final NomadAgent nomad;
@@ -155,7 +155,8 @@ public final class NomadStand {
 
   /**
    * Starts the optimizer of another built checkout with the same settings and token, and its files
-   * in the scene's directory {@code other}. A check chooses it by {@code optimizer_url}.
+   * in the scene's directory {@code other}. A check chooses it by {@code optimizer_url} and {@link
+   * #TOKEN}.
    */
   public OptimizerService startOtherOptimizer(Path checkout) {
     Parts parts = new Parts(checkout, scene.directory());

@@ -111,6 +111,12 @@ final class OptimizerDouble implements AutoCloseable {
    * Returns the policy with this optimizer and plans of one second, so that it is asked each time.
    */
   HclText askedBy(HclText policy) {
+    String address = "optimizer_url = ";
+    return askedWithoutAToken(policy)
+        .replace(address, "optimizer_token = \"of-the-double\"\n" + address);
+  }
+
+  HclText askedWithoutAToken(HclText policy) {
     String task = "task            = \"server\"";
     String shortTask = "task  = \"server\"";
     String address = "\noptimizer_url = \"" + address() + '"';

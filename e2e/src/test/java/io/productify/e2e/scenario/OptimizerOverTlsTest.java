@@ -47,7 +47,10 @@ class OptimizerOverTlsTest {
             // An address for documentation: no machine has it.
             stage
                 .policy(plain)
-                .replace(task, task + "\noptimizer_url = \"http://192.0.2.1:8080\""));
+                .replace(
+                    task,
+                    task
+                        + "\noptimizer_url = \"http://192.0.2.1:8080\"\noptimizer_token = \"own\""));
   }
 
   @AfterAll

@@ -52,14 +52,20 @@ class TokensStayHiddenTest {
       String token = "optimizer_token";
       AutoscalerAgent agent =
           stage.agent(
-              with(token, IN_BLOCK, planning.askedBy(stage.policy(planned))),
-              with(token + "_file", file.toString(), planning.askedBy(stage.policy(filed))),
-              with(token, IN_BLOCK, refusing.askedBy(stage.policy(refused))),
+              with(token, IN_BLOCK, planning.askedWithoutAToken(stage.policy(planned))),
+              with(
+                  token + "_file",
+                  file.toString(),
+                  planning.askedWithoutAToken(stage.policy(filed))),
+              with(token, IN_BLOCK, refusing.askedWithoutAToken(stage.policy(refused))),
               with(
                   token,
                   IN_BLOCK,
-                  hanging.askedBy(stage.policy(stuck)).setText("run_deadline", "4.5s")),
-              with("optimizer_url", "http://127.0.0.1:1", stage.policy(nobody)),
+                  hanging.askedWithoutAToken(stage.policy(stuck)).setText("run_deadline", "4.5s")),
+              with(
+                  token,
+                  IN_BLOCK,
+                  with("optimizer_url", "http://127.0.0.1:1", stage.policy(nobody))),
               with(token, WRONG, stage.policy(wrong)),
               with(token, MISTAKEN, stage.policy(mistaken)));
 

@@ -127,7 +127,9 @@ class SecuredNomadTest {
                           // The deployment can end between the plugin's read and the order.
                           assertThat(order.reason())
                               .contains("the count fell from 6 without a scaling request")
-                              .matches(text -> !text.contains("no replica") || text.contains("blocked by"));
+                              .matches(
+                                  text ->
+                                      !text.contains("no replica") || text.contains("blocked by"));
                         }));
     assertThat(stand.agent().log().lines())
         .filteredOn(line -> line.contains("the count fell without a scaling request"))

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * The agent-level configuration of the plugin.
  *
  * @param optimizerUrl the optimizer for checks that do not set one
- * @param credential the token for checks that do not set one
+ * @param credential the token for checks that set neither one nor another address
  * @param insecureAllowed whether a token may be sent unencrypted to another machine
  * @param tls files for https
  * @param logLevel name of the lowest level to log
@@ -64,18 +64,20 @@ public record AgentConfig(
     return List.copyOf(mistakes);
   }
 
-  private Optional<String> optimizerMistake(ConfigBlock check) {
-    return optimizerMistake(OptimizerKeys.url(check).or(this::optimizerUrl), hasToken(check));
-  }
-
-  /** Returns the mistake if a check cannot use this address, with or without a token. */
-  Optional<String> optimizerMistake(Optional<URI> url, boolean withToken) {
+  /** Returns the mistake if a check cannot use its address with its token. */
+  Optional<String> optimizerMistake(ConfigBlock check) {
+    Optional<URI> url = OptimizerKeys.url(check).or(this::optimizerUrl);
     if (url.isEmpty()) {
       return Optional.of(
           "optimizer_url is missing: set it in the check's strategy block, in the agent's plugin"
               + " configuration or as OPTIMIZER_URL");
     }
-    return withToken && !insecureAllowed && !HostNames.isPrivate(url.get())
+    if (credential.isPresent() && !hasOwnToken(check) && isAnother(url.get())) {
+      return Optional.of(
+          "optimizer_url differs from the agent's, whose token goes only to its own address: set"
+              + " optimizer_token or optimizer_token_file in the check, or remove its optimizer_url");
+    }
+    return hasToken(check) && !insecureAllowed && !HostNames.isPrivate(url.get())
         ? Optional.of(
             "optimizer_url = \""
                 + url.get()
@@ -84,9 +86,22 @@ public record AgentConfig(
         : Optional.empty();
   }
 
+  private boolean isAnother(URI url) {
+    return optimizerUrl
+        .filter(own -> !own.resolve("/").equals(url.resolve("/")) || !path(own).equals(path(url)))
+        .isPresent();
+  }
+
+  private static String path(URI url) {
+    return url.getRawPath().replaceAll("/+$", "");
+  }
+
   private boolean hasToken(ConfigBlock check) {
-    return credential.isPresent()
-        || check.text(OptimizerKeys.TOKEN).isPresent()
+    return credential.isPresent() || hasOwnToken(check);
+  }
+
+  private static boolean hasOwnToken(ConfigBlock check) {
+    return check.text(OptimizerKeys.TOKEN).isPresent()
         || check.text(OptimizerKeys.TOKEN_FILE).isPresent();
   }
 }

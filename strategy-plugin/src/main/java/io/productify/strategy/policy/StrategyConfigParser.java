@@ -55,7 +55,7 @@ public final class StrategyConfigParser {
     Optional<URI> url = OptimizerKeys.url(block).or(agent::optimizerUrl);
     Optional<Credential> credential = OptimizerKeys.credential(block).or(agent::credential);
     if (block.mistakes().size() == before) {
-      agent.optimizerMistake(url, credential.isPresent()).ifPresent(block::mistake);
+      agent.optimizerMistake(block).ifPresent(block::mistake);
     }
     if (!block.mistakes().isEmpty()) {
       throw new InvalidConfigException("the check's strategy block", block.mistakes());

@@ -312,6 +312,35 @@ class StrategyConfigParserTest {
     assertThat(parser.parse(block(url))).isNotNull();
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "https://other.internal",
+        "https://own.internal:8443",
+        "https://own.internal/other",
+        "http://127.0.0.1"
+      })
+  void theAgentsTokenGoesOnlyToItsOwnAddress(String url) throws Exception {
+    StrategyConfigParser withToken =
+        new StrategyConfigParser(
+            agent(
+                Map.of(
+                    "optimizer_url", "https://own.internal", "optimizer_token", "of-the-agent")));
+    Map<String, String> own =
+        Map.of("metric_app_name", "shop", "optimizer_url", "https://own.internal/");
+
+    assertThat(withToken.parse(own).credential()).isPresent();
+    assertThatThrownBy(
+            () -> withToken.parse(Map.of("metric_app_name", "shop", "optimizer_url", url)))
+        .hasMessageContaining("differs from the agent's");
+    assertThat(
+            withToken
+                .parse(
+                    Map.of("metric_app_name", "shop", "optimizer_url", url, "optimizer_token", "t"))
+                .credential())
+        .isPresent();
+  }
+
   @Test
   void doesNotShowAnAddressThatHoldsAPassword() {
     assertThatThrownBy(() -> parser.parse(block("http://user:hunter2@127.0.0.1")))

@@ -292,21 +292,22 @@ class MetricsFaultsTest {
   }
 
   @Test
-  void theHealthNamesWhoseSeriesAreGoneAndStaysUp() {
+  void theHealthCountsWhoseSeriesAreGoneAndStaysUp() {
     stub(LOAD, "pfy_total_requests", okJson(answer("matrix", "")));
     optimize("series-gone", 3).statusCode(503);
-    String named = "checks.find { it.name == 'data' }.data.applications";
+    String counted = "checks.find { it.name == 'data' }.data.metrics_unavailable";
+    int before = given().get("/health").path(counted);
     given()
         .get("/health")
         .then()
         .statusCode(200)
         .body("status", equalTo("UP"))
-        .body(named, containsString("g/series-gone"));
+        .body(not(containsString("series-gone")));
     for (String probe : new String[] {"/health/live", "/health/ready"}) {
       given().get(probe).then().statusCode(200).body("checks.name", not(hasItem("data")));
     }
     aSoundPrometheus();
     optimize("series-gone", 3).statusCode(200);
-    given().get("/health").then().body(named, not(containsString("series-gone")));
+    given().get("/health").then().body(counted, equalTo(before - 1));
   }
 }

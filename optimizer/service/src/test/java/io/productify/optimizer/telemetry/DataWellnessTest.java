@@ -43,19 +43,16 @@ class DataWellnessTest {
   }
 
   @Test
-  void twentyOfManyApplicationsAreNamedAndAllAreCounted() {
+  void applicationsAreCountedAndNotNamed() {
     for (int i = 10; i < 40; i++) {
       failed("app" + i, new MetricsUnavailableException("gone", List.of("pfy_total_requests")));
     }
-    assertThat(data()).containsEntry("metrics_unavailable", 30L);
-    assertThat((String) data().get("applications"))
-        .startsWith("web/app10, web/app11")
-        .endsWith("web/app29");
+    assertThat(data()).isEqualTo(Map.of("metrics_unavailable", 30L));
   }
 
   @Test
   void anotherFaultIsNoneOfTheData() {
     failed("shop", new InvalidCapacityException("zero"));
-    assertThat(data()).containsEntry("metrics_unavailable", 0L).containsEntry("applications", "");
+    assertThat(data()).containsEntry("metrics_unavailable", 0L);
   }
 }

@@ -96,10 +96,10 @@ public final class Decisions extends Tool {
   public Integer call() {
     ZoneId shown = checked(this::zone);
     DecisionQuery query = checked(() -> query(new TypedTime(clock.instant(), shown)));
-    if (url != null) {
-      RemoteLog.warning(url).ifPresent(text -> tell("warning: " + text));
-    }
     try {
+      if (url != null) {
+        RemoteLog.warning(url).ifPresent(text -> tell("warning: " + text));
+      }
       DecisionsResponse found =
           url == null
               ? DecisionsResponse.of(checked(store::log).find(query))

@@ -19,6 +19,7 @@ import io.vertx.mutiny.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -108,7 +109,7 @@ public final class RecordDecisions extends Tool {
                         + Recording.SUFFIX));
     try {
       byte[] bytes = url == null ? fromTheStore(until) : fromTheService(url, until);
-      Summary summary = Recording.open(Files.write(file, bytes)).summary();
+      Summary summary = Recording.open(writeForItsOwner(file, bytes)).summary();
       summary.remarks().forEach(remark -> tell("warning: " + remark));
       long minutes =
           Arrays.stream(summary.history().points(Usage.REQUEST_RATE))
@@ -123,6 +124,12 @@ public final class RecordDecisions extends Tool {
     } catch (IOException e) {
       return failed("%s cannot be written: choose another file with --out".formatted(file));
     }
+  }
+
+  private static Path writeForItsOwner(Path file, byte[] bytes) throws IOException {
+    Files.setPosixFilePermissions(
+        Files.write(file, new byte[0]), PosixFilePermissions.fromString("rw-------"));
+    return Files.write(file, bytes);
   }
 
   private Instant until() {

@@ -33,8 +33,16 @@ final class RemoteLog {
 
   private RemoteLog() {}
 
-  /** Returns a warning if the token would cross the network unencrypted. */
+  /**
+   * Checks an address, and returns a warning if the token would cross the network unencrypted.
+   *
+   * @throws LogUnavailableException if it may hold a secret, which later messages would repeat
+   */
   static Optional<String> warning(String url) {
+    if (url.contains("@") || url.contains("?")) {
+      throw new LogUnavailableException(
+          "--url must have no user, password or query: the token goes into OPTIMIZER_TOKEN", null);
+    }
     return Optional.of("the token goes to " + url + " unencrypted: use https, or a tunnel")
         .filter(any -> PLAIN_TO_ANOTHER_MACHINE.matcher(url).lookingAt());
   }

@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.decisions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command {@code decisions}, run as the command line runs it, on a log of five decisions. */
 class DecisionsTest {
@@ -223,6 +225,14 @@ class DecisionsTest {
   })
   void plainHttpToAnotherMachineGetsAWarning(String url, boolean warns) {
     assertThat(RemoteLog.warning(url).isPresent()).isEqualTo(warns);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"http://me:hush@127.0.0.1:1", "http://127.0.0.1:1/?token=hush"})
+  void anAddressWithASecretIsRefusedAndNotRepeated(String url) {
+    assertThatThrownBy(() -> RemoteLog.warning(url))
+        .hasMessageContaining("OPTIMIZER_TOKEN")
+        .hasMessageNotContaining("hush");
   }
 
   private static HttpServer answering(int status, String body) throws IOException {

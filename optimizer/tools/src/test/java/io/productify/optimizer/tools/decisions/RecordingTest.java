@@ -16,6 +16,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -103,7 +104,7 @@ class RecordingTest {
   }
 
   @Test
-  void theCommandWritesAFileAlsoWithoutPrometheus(@TempDir Path folder) {
+  void theCommandWritesAFileAlsoWithoutPrometheus(@TempDir Path folder) throws IOException {
     String store = recorded("requests", folder).store().url();
     Path file = folder.resolve("shop.gz");
 
@@ -119,6 +120,8 @@ class RecordingTest {
             file);
 
     assertThat(written.err()).contains("warning: Prometheus could not be read");
+    assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+        .isEqualTo("rw-------");
     assertThat(run("decisions", "replay", file).code()).isZero();
     assertThat(run("backtest", "--trace", file).err()).contains("has no week to play");
     assertThat(run("record", "other", "--store", store).err()).contains("no decision of other");
