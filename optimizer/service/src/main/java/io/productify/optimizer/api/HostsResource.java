@@ -7,7 +7,9 @@ import io.productify.optimizer.load.NodeUsageSource.NodeUsage;
 import io.productify.optimizer.load.NodeUsageSource.Use;
 import io.productify.optimizer.pipeline.nodes.NodeScaleIn;
 import io.productify.optimizer.pipeline.nodes.ScaleInCheck;
+import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Uni;
+import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -33,8 +35,10 @@ public final class HostsResource {
 
   private final NodeScaleIn scaleIn;
   private final Clock clock;
+  private final RequestReader reader;
 
-  HostsResource(NodeScaleIn scaleIn, Clock clock) {
+  HostsResource(NodeScaleIn scaleIn, Clock clock, RequestReader reader) {
+    this.reader = reader;
     this.scaleIn = scaleIn;
     this.clock = clock;
   }
@@ -52,9 +56,10 @@ public final class HostsResource {
   @Schema(name = "ScaleInRequest")
   @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record Request(
-      @Nullable String pool,
-      @Nullable String node,
-      @Nullable Map<String, @Nullable NodeBody> nodes,
+      @Size(max = 256, message = OptimizeRequest.LENGTH_256) @Nullable String pool,
+      @Size(max = 256, message = OptimizeRequest.LENGTH_256) @Nullable String node,
+      @Size(max = 10_000, message = "must hold at most 10000 entries")
+          @Nullable Map<String, @Nullable NodeBody> nodes,
       @Nullable Boolean capacityOnly) {}
 
   /**
@@ -104,6 +109,7 @@ public final class HostsResource {
 
   /** Answers a refusal with 200 too, so that callers do not retry it as an error. */
   @POST
+  @Blocking
   @Path("/scale-in-request")
   @Consumes(MediaType.APPLICATION_JSON)
   @Produces(MediaType.APPLICATION_JSON)
@@ -115,14 +121,15 @@ public final class HostsResource {
       content = @Content(schema = @Schema(implementation = Request.class)))
   @APIResponse(responseCode = "400", description = "The body is not valid JSON of this schema.")
   @APIResponse(
+      responseCode = "422",
+      description = "A name is too long, or there are too many nodes.")
+  @APIResponse(
       responseCode = "200",
       description = "Whether the node may be removed, and why.",
       content = @Content(schema = @Schema(implementation = Response.class)))
   public Uni<Response> mayRemove(byte[] body) {
     Request request =
-        body.length == 0
-            ? new Request(null, null, null, null)
-            : RequestReader.parse(body, Request.class);
+        body.length == 0 ? new Request(null, null, null, null) : reader.valid(body, Request.class);
     String pool = request.pool() == null ? "default" : request.pool();
     String node = request.node();
     if (node == null || node.isBlank()) {

@@ -1,6 +1,8 @@
 package io.productify.optimizer.api;
 
 import io.productify.optimizer.load.fleet.Links;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -11,23 +13,28 @@ import org.jspecify.annotations.Nullable;
  * The Services and the routes that lead only to a workload. A part without a name leads to no load.
  */
 public record LinksBody(
-    @Nullable List<@Nullable LinkedService> services,
-    @Nullable List<@Nullable LinkedRoute> routes,
+    @Size(max = 100, message = "must hold at most 100 entries")
+        @Nullable List<@Nullable @Valid LinkedService> services,
+    @Size(max = 1000, message = "must hold at most 1000 entries")
+        @Nullable List<@Nullable @Valid LinkedRoute> routes,
     @Schema(description = "Whether the Service with the workload's name selects only other pods.")
         @Nullable Boolean elsewhere) {
 
   /** A Service in the namespace of the workload. */
   public record LinkedService(
-      @Nullable String name,
+      @Size(max = 256, message = OptimizeRequest.LENGTH_256) @Nullable String name,
       @Schema(description = "Their numbers and their names.")
-          @Nullable List<@Nullable String> ports) {}
+          @Size(max = 1000, message = "must hold at most 1000 entries")
+          @Nullable List<@Nullable @Size(max = 256, message = OptimizeRequest.LENGTH_256) String>
+              ports) {}
 
   /** An Ingress, an HTTPRoute, a GRPCRoute or an IngressRoute. */
   public record LinkedRoute(
-      @Nullable String kind,
-      @Nullable String namespace,
-      @Nullable String name,
+      @Size(max = 256, message = OptimizeRequest.LENGTH_256) @Nullable String kind,
+      @Size(max = 256, message = OptimizeRequest.LENGTH_256) @Nullable String namespace,
+      @Size(max = 256, message = OptimizeRequest.LENGTH_256) @Nullable String name,
       @Schema(description = "The indexes of those that lead to the workload.")
+          @Size(max = 1000, message = "must hold at most 1000 entries")
           @Nullable List<@Nullable Long> rules,
       @Schema(description = "Whether no rule leads to another workload.")
           @Nullable Boolean whole) {}

@@ -7,8 +7,12 @@ import io.productify.optimizer.load.fleet.WorkloadLoad;
 import io.productify.optimizer.load.fleet.WorkloadLoads;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
+import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import jakarta.validation.Valid;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -16,7 +20,6 @@ import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,9 +41,11 @@ public final class LoadMatchResource {
 
   private final LoadSearch search;
   private final Clock clock;
+  private final RequestReader reader;
   private final WorkloadLoads loads = new WorkloadLoads();
 
-  LoadMatchResource(LoadSearch search, Clock clock) {
+  LoadMatchResource(LoadSearch search, Clock clock, RequestReader reader) {
+    this.reader = reader;
     this.clock = clock;
     this.search = search;
   }
@@ -48,14 +53,21 @@ public final class LoadMatchResource {
   /** The question of {@code POST /loads/match}: a workload on Kubernetes. */
   @Schema(name = "WorkloadLoadRequest")
   public record WorkloadRequest(
-      @Schema(description = "default if it is missing.") @Nullable String namespace,
-      @Schema(description = "Deployment if it is missing.") @Nullable String kind,
-      @NotNull String name,
+      @Schema(description = "default if it is missing.")
+          @Size(max = 256, message = OptimizeRequest.LENGTH_256)
+          @Nullable String namespace,
+      @Schema(description = "Deployment if it is missing.")
+          @Size(max = 256, message = OptimizeRequest.LENGTH_256)
+          @Nullable String kind,
+      @NotNull(message = "is required") @Size(max = 256, message = OptimizeRequest.LENGTH_256)
+          String name,
       @Schema(description = "The load so far. It stays unless another is clearly better.")
+          @Size(max = 4096, message = "must be at most 4096 characters")
           @Nullable String chosen,
       @Schema(description = "The workload of which Flagger has made this one.")
+          @Size(max = 256, message = OptimizeRequest.LENGTH_256)
           @Nullable String canary,
-      @Nullable LinksBody links) {}
+      @Valid @Nullable LinksBody links) {}
 
   /** The answer to {@code POST /loads/match}. */
   @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
@@ -72,31 +84,29 @@ public final class LoadMatchResource {
   }
 
   @POST
+  @Blocking
   @Consumes(MediaType.APPLICATION_JSON)
   @Produces(MediaType.APPLICATION_JSON)
   @Operation(operationId = "matchLoad", summary = "Names the load of a workload on Kubernetes.")
   @RequestBody(content = @Content(schema = @Schema(implementation = WorkloadRequest.class)))
   @APIResponse(responseCode = "400", description = "The body is not valid JSON of this schema.")
-  @APIResponse(responseCode = "422", description = "The name is missing.")
+  @APIResponse(responseCode = "422", description = "The name is missing, or a field is too long.")
   @APIResponse(responseCode = "503", description = "Prometheus cannot be read.")
   @APIResponse(
       responseCode = "200",
       description = "The load to plan it by.",
       content = @Content(schema = @Schema(implementation = WorkloadLoadResponse.class)))
   public Uni<WorkloadLoadResponse> match(byte[] body) {
-    WorkloadRequest asked = RequestReader.parse(body, WorkloadRequest.class);
+    WorkloadRequest asked = reader.valid(body, WorkloadRequest.class);
     WorkloadLoad workload =
         new WorkloadLoad(
             Objects.requireNonNullElse(asked.namespace(), "default"),
             Objects.requireNonNullElse(asked.kind(), "Deployment").toLowerCase(Locale.ROOT),
-            Optional.ofNullable(asked.name())
-                .orElseThrow(
-                    () ->
-                        ApiException.validationFailed(
-                            List.of(new Violation("name", "is required")))),
+            asked.name(),
             Objects.requireNonNullElse(asked.canary(), ""));
     return Uni.createFrom()
         .completionStage(() -> search.find(SHARED_FOR))
+        .emitOn(Infrastructure.getDefaultWorkerPool())
         .map(
             all ->
                 loads.choose(

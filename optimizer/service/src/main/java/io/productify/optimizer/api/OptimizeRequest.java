@@ -122,6 +122,7 @@ public record OptimizeRequest(
     @Schema(
             description =
                 "The nodes by name, for the engine node-share. Nomad's are read if it is missing.")
+        @Size(max = 10_000, message = "must hold at most 10000 nodes")
         @Nullable Map<String, @Nullable NodeReport> nodes,
     @Schema(
             description =
@@ -149,7 +150,7 @@ public record OptimizeRequest(
   private static final String CACHE = "must be 1 to 3600 seconds, was ${validatedValue}";
   static final String NAME = "^[A-Za-z0-9_.:@-]*$";
   static final String NAME_RULE = "may hold letters, digits and _ . : @ - only";
-  private static final String LENGTH_256 = "must be at most 256 characters";
+  static final String LENGTH_256 = "must be at most 256 characters";
 
   // The patterns are also in the OpenAPI document, so they must be valid in JavaScript.
   private static final String NO_CONTROL = "^[^\\u0000-\\u001f\\u007f-\\u009f\\u2028\\u2029]*$";

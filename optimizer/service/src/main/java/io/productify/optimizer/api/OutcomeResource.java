@@ -12,7 +12,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.MediaType;
-import java.util.List;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
@@ -82,11 +81,7 @@ public final class OutcomeResource {
   public void outcome(
       @Parameter(description = "`decision_id` of the response") @PathParam("id") String id,
       byte[] body) {
-    OutcomeReport report = RequestReader.parse(body, OutcomeReport.class);
-    List<Violation> violations = reader.violations(report);
-    if (!violations.isEmpty()) {
-      throw ApiException.validationFailed(violations);
-    }
+    OutcomeReport report = reader.valid(body, OutcomeReport.class);
     String error = Excerpt.of(Objects.requireNonNullElse(report.error(), ""), LONGEST_ERROR);
     outcomes.add(
         Excerpt.of(id),

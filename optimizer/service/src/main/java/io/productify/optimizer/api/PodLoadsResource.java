@@ -2,8 +2,10 @@ package io.productify.optimizer.api;
 
 import io.productify.optimizer.load.fleet.PodLoads;
 import io.productify.optimizer.load.source.PodNames;
+import io.smallrye.common.annotation.Blocking;
 import io.smallrye.mutiny.Uni;
 import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -13,7 +15,6 @@ import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -29,16 +30,21 @@ public final class PodLoadsResource {
 
   private final PodLoads loads;
   private final Clock clock;
+  private final RequestReader reader;
 
-  PodLoadsResource(PodLoads loads, Clock clock) {
+  PodLoadsResource(PodLoads loads, Clock clock, RequestReader reader) {
+    this.reader = reader;
     this.loads = loads;
     this.clock = clock;
   }
 
   /** The question of {@code POST /loads/pods}: a Deployment. */
   public record PodLoadsRequest(
-      @Schema(description = "default if it is missing.") @Nullable String namespace,
-      @NotNull String name) {}
+      @Schema(description = "default if it is missing.")
+          @Size(max = 256, message = OptimizeRequest.LENGTH_256)
+          @Nullable String namespace,
+      @NotNull(message = "is required") @Size(max = 256, message = OptimizeRequest.LENGTH_256)
+          String name) {}
 
   /** The answer to {@code POST /loads/pods}. */
   public record PodLoadsResponse(
@@ -52,27 +58,21 @@ public final class PodLoadsResource {
           double load) {}
 
   @POST
+  @Blocking
   @Consumes(MediaType.APPLICATION_JSON)
   @Produces(MediaType.APPLICATION_JSON)
   @Operation(operationId = "rankPods", summary = "Tells how busy the pods of a Deployment are.")
   @RequestBody(content = @Content(schema = @Schema(implementation = PodLoadsRequest.class)))
   @APIResponse(responseCode = "400", description = "The body is not valid JSON of this schema.")
-  @APIResponse(responseCode = "422", description = "The name is missing.")
+  @APIResponse(responseCode = "422", description = "The name is missing, or a field is too long.")
   @APIResponse(responseCode = "503", description = "Prometheus cannot be read.")
   @APIResponse(
       responseCode = "200",
       description = "Its pods.",
       content = @Content(schema = @Schema(implementation = PodLoadsResponse.class)))
   public Uni<PodLoadsResponse> rank(byte[] body) {
-    PodLoadsRequest asked = RequestReader.parse(body, PodLoadsRequest.class);
-    PodNames pods =
-        new PodNames(
-            "deployment",
-            Optional.ofNullable(asked.name())
-                .orElseThrow(
-                    () ->
-                        ApiException.validationFailed(
-                            List.of(new Violation("name", "is required")))));
+    PodLoadsRequest asked = reader.valid(body, PodLoadsRequest.class);
+    PodNames pods = new PodNames("deployment", asked.name());
     String namespace = Objects.requireNonNullElse(asked.namespace(), "default");
     return Uni.createFrom()
         .completionStage(() -> loads.of(namespace, pods, clock.instant()))

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -52,9 +54,21 @@ final class RequestReader {
   /** Two large bodies at once at most, to limit memory. */
   private static final int THREADS = 2;
 
+  /** An empty object takes three bytes in a body, and far more in memory. */
+  private static final int MOST_TOKENS = 1_000_000;
+
+  /** The largest body of any other request than one for a plan. */
+  private static final int SMALL_BODY_BYTES = 2 * 1024 * 1024;
+
+  private static final int MOST_VIOLATIONS = 100;
+
   /** Parses strictly: a string is no number, and 3.5 is no count. Unknown fields are ignored. */
   private static final JsonMapper MAPPER =
-      JsonMapper.builder()
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder().maxTokenCount(MOST_TOKENS).build())
+                  .build())
           .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
           .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -183,6 +197,7 @@ final class RequestReader {
     return validator.validate(request).stream()
         .map(RequestReader::violation)
         .sorted(Comparator.comparing(Violation::field))
+        .limit(MOST_VIOLATIONS)
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
@@ -193,11 +208,29 @@ final class RequestReader {
   }
 
   /**
+   * Parses a body, and checks its annotations.
+   *
+   * @throws ApiException if it is too large, has another shape, or violates one
+   */
+  <T> T valid(byte[] body, Class<T> type) {
+    T request = parse(body, type);
+    List<Violation> violations = violations(request);
+    if (!violations.isEmpty()) {
+      throw ApiException.validationFailed(violations);
+    }
+    return request;
+  }
+
+  /**
    * Parses a body.
    *
    * @throws ApiException if it is not JSON of the right shape; the message says where
    */
   static <T> T parse(byte[] body, Class<T> type) {
+    if (type != OptimizeRequest.class && body.length > SMALL_BODY_BYTES) {
+      throw ApiException.validationFailed(
+          List.of(new Violation("body", "must be at most %d bytes".formatted(SMALL_BODY_BYTES))));
+    }
     try {
       T request = MAPPER.readValue(body, type);
       if (request == null) {
@@ -205,7 +238,10 @@ final class RequestReader {
       }
       return request;
     } catch (JsonMappingException e) {
-      throw ApiException.malformedJson(at(e.getLocation()) + wrongType(e));
+      throw ApiException.malformedJson(
+          e.getCause() instanceof StreamConstraintsException
+              ? "the body has too many values, or they are too long or too deeply nested"
+              : at(e.getLocation()) + wrongType(e));
     } catch (JacksonException e) {
       throw ApiException.malformedJson(at(e.getLocation()) + "not valid JSON");
     } catch (IOException e) {

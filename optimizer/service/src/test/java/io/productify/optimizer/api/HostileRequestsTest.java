@@ -1,6 +1,7 @@
 package io.productify.optimizer.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import io.productify.optimizer.testing.Await;
 import io.quarkus.test.junit.QuarkusTest;
@@ -15,9 +16,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Scanner;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Malicious requests as raw bytes. The answers must not reveal anything. */
@@ -136,6 +142,59 @@ class HostileRequestsTest {
         }) {
       assertError(request("POST " + path, TOKEN + JSON, body), 400, "malformed_json");
     }
+  }
+
+  static Stream<Arguments> beyondALimit() {
+    String name = "a".repeat(257);
+    String nodes =
+        IntStream.range(0, 10_001)
+            .mapToObj("\"n%d\":{}"::formatted)
+            .collect(Collectors.joining(","));
+    return Stream.of(
+        arguments("/loads/match", "{\"name\":\"%s\"}".formatted(name), 422, "name"),
+        arguments(
+            "/loads/match",
+            "{\"name\":\"a\",\"links\":{\"services\":[%s{}]}}".formatted("{},".repeat(100)),
+            422,
+            "links.services"),
+        arguments(
+            "/loads/match",
+            "{\"name\":\"a\",\"links\":{\"routes\":[%s{}]}}".formatted("{},".repeat(1000)),
+            422,
+            "links.routes"),
+        arguments(
+            "/loads/match",
+            "{\"name\":\"a\",\"links\":{\"routes\":[{\"name\":\"%s\"}]}}".formatted(name),
+            422,
+            "links.routes[0].name"),
+        arguments(
+            "/loads/pods",
+            "{\"name\":\"a\",\"namespace\":\"%s\"}".formatted(name),
+            422,
+            "namespace"),
+        arguments("/hosts/scale-in-request", "{\"node\":\"%s\"}".formatted(name), 422, "node"),
+        arguments("/hosts/scale-in-request", "{\"nodes\":{%s}}".formatted(nodes), 422, "nodes"),
+        arguments("/optimize", "{\"nodes\":{%s}}".formatted(nodes), 422, "at most 10000 nodes"),
+        arguments(
+            "/optimize",
+            "{\"metrics\":[%s{}]}".formatted("{},".repeat(500_000)),
+            400,
+            "too many values"),
+        arguments(
+            "/events",
+            "{\"reason\":\"%s\"}".formatted("a".repeat(3 << 20)),
+            422,
+            "at most 2097152 bytes"));
+  }
+
+  @ParameterizedTest(name = "{0} {3}")
+  @MethodSource("beyondALimit")
+  void aBodyBeyondALimitIsRefusedWithThatLimit(String path, String body, int status, String named)
+      throws IOException {
+    String answer = request("POST " + path, TOKEN + JSON, body);
+
+    assertStatus(answer, status);
+    assertThat(answer).contains(named);
   }
 
   @ParameterizedTest

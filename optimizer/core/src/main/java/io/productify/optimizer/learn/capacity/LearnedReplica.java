@@ -1,6 +1,5 @@
 package io.productify.optimizer.learn.capacity;
 
-import java.time.Duration;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
@@ -8,6 +7,7 @@ import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.resource.Work;
 import io.productify.optimizer.load.Slowness;
+import java.time.Duration;
 
 /**
  * All that gives the capacity of a replica. {@link Proof} and {@link RelievedHarm} have the
@@ -129,11 +129,13 @@ record LearnedReplica(
 
   /**
    * Tells whether trouble at a rate confirms the first failure. Unless it is severe, it must be of
-   * the same kind. Mild trouble twice at a proven rate may be noise, unless a whole day has had none.
+   * the same kind. Mild trouble twice at a proven rate may be noise, unless a whole day has had
+   * none.
    */
   boolean isConfirmedBy(double rate, Suspicion.Symptom second) {
     Suspicion.Symptom first = failures.suspicion().symptom();
-    boolean quiet = isQuiet(second.waits()) && baseline.hours().hours().size() >= Duration.ofDays(1).toHours();
+    boolean quiet =
+        isQuiet(second.waits()) && baseline.hours().hours().size() >= Duration.ofDays(1).toHours();
     boolean noise = first.isMild() && second.isMild() && rate <= proven() && !quiet;
     return failures.isRepeatedAt(rate)
         && (second == Suspicion.Symptom.SEVERE || (second.waits() == first.waits() && !noise));
@@ -164,7 +166,8 @@ record LearnedReplica(
   /** Ends a limit whose trouble has come again far below it. */
   LearnedReplica afterCoincidences() {
     return withLimit(Limit.NONE)
-        .suspecting(new Suspicion(limit().rate(), Suspicion.Symptom.WAITING, now(), 0, true), Cap.NONE);
+        .suspecting(
+            new Suspicion(limit().rate(), Suspicion.Symptom.WAITING, now(), 0, true), Cap.NONE);
   }
 
   /** Ends what was proven at longer response times than some, because those hold workers. */

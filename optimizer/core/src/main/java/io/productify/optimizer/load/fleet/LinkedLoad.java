@@ -61,15 +61,13 @@ record LinkedLoad(FoundLoad load, String objects) {
         .filter(
             any ->
                 parts.stream()
-                    .allMatch(
-                        part ->
-                            names.stream().anyMatch(name -> name.load().matcher(part).matches())))
+                    .allMatch(part -> names.stream().anyMatch(name -> name.load().test(part))))
         .map(sum -> new LinkedLoad(sum.load.named(chosen.substring(begin)), sum.objects));
   }
 
   private static Optional<LinkedLoad> sum(List<FoundLoad> loads, List<ProxyNames.Name> names) {
     BiPredicate<ProxyNames.Name, FoundLoad> fits =
-        (name, load) -> name.load().matcher(load.load().text()).matches();
+        (name, load) -> name.load().test(load.load().text());
     List<FoundLoad> parts =
         loads.stream()
             .filter(load -> names.stream().anyMatch(name -> fits.test(name, load)))

@@ -2,6 +2,9 @@ package io.productify.optimizer.load.fleet;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,23 +30,30 @@ record ProxyNames(String namespace, Links links) {
    * @param load matches the text of a load
    * @param object the Service or the route, for people
    */
-  record Name(Counter counter, Pattern load, String object) {}
+  record Name(Counter counter, Predicate<String> load, String object) {}
 
   List<Name> all() {
+    Set<String> ingresses =
+        links.routes().stream()
+            .filter(route -> route.kind().equals("Ingress"))
+            .map(route -> normalized(route.name()))
+            .collect(Collectors.toSet());
     return Stream.concat(
-            links.services().stream().flatMap(this::ofService),
+            links.services().stream().flatMap(service -> ofService(service, ingresses)),
             links.routes().stream().flatMap(this::ofRoute))
         .toList();
   }
 
-  private Stream<Name> ofService(Links.Service service) {
+  private Stream<Name> ofService(Links.Service service, Set<String> ingresses) {
     String object = "Service " + service.name();
     String port = anyOf(service.ports().stream());
-    String ingress =
-        anyOf(
-            links.routes().stream()
-                .filter(route -> route.kind().equals("Ingress"))
-                .map(route -> normalized(route.name())));
+    Pattern ofAnIngress =
+        Pattern.compile(
+            "traefik:%s-(.+)-%s-%s@kubernetesingressnginx"
+                .formatted(
+                    Pattern.quote(normalized(namespace)),
+                    Pattern.quote(normalized(service.name())),
+                    port));
     String own = Pattern.quote(normalized(namespace + "-" + service.name()));
     String dotted = Pattern.quote(namespace + "." + service.name() + ".");
     return Stream.of(
@@ -64,15 +74,13 @@ record ProxyNames(String namespace, Links links) {
             object,
             "traefik:.+_\\d+_%s_%s@kubernetescrd"
                 .formatted(Pattern.quote(namespace + "_" + service.name()), port)),
-        name(
+        new Name(
             Counter.TRAEFIK_SERVICE,
-            object,
-            "traefik:%s-%s-%s-%s@kubernetesingressnginx"
-                .formatted(
-                    Pattern.quote(normalized(namespace)),
-                    ingress,
-                    Pattern.quote(normalized(service.name())),
-                    port)),
+            load -> {
+              Matcher parts = ofAnIngress.matcher(load);
+              return parts.matches() && ingresses.contains(parts.group(1));
+            },
+            object),
         name(
             Counter.KONG,
             object,
@@ -126,7 +134,7 @@ record ProxyNames(String namespace, Links links) {
   }
 
   private static Name name(Counter counter, String object, String regex) {
-    return new Name(counter, Pattern.compile(regex), object);
+    return new Name(counter, Pattern.compile(regex).asMatchPredicate(), object);
   }
 
   private static String anyOf(Stream<String> texts) {

@@ -91,7 +91,8 @@ class ScaleDownSearchTest {
             () ->
                 new Scenario()
                     .service(new ServiceProfile().countsInside())
-                    .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 60.0).policy(Parameter.SEES_OVERLOAD, true),
+                    .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 60.0)
+                    .policy(Parameter.SEES_OVERLOAD, true),
             second -> 100,
             100,
             1,
