@@ -46,8 +46,10 @@ class OverrideFaultsTest {
         Arrays.stream(Parameter.values())
             .map(parameter -> "\"%s\":%s".formatted(parameter.key(), json))
             .collect(Collectors.joining(","));
+    // A pause takes any words for a mistyped end.
     String[] fields =
         Arrays.stream(Parameter.values())
+            .filter(parameter -> !(json.startsWith("\"") && parameter.key().startsWith("pause_")))
             .map(parameter -> "overrides." + parameter.key())
             .toArray(String[]::new);
     PlanAsk.post(

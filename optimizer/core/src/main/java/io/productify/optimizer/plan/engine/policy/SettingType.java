@@ -186,9 +186,14 @@ public final class SettingType {
         schema,
         value ->
             value instanceof String text
-                ? utc(text).or(() -> Optional.of(unreadable))
+                ? utc(text).or(() -> Optional.<Object>of(unreadable).filter(any -> isWords(text)))
                 : typed.apply(value),
         fromText);
+  }
+
+  /** A null, a list and an object also arrive as text. */
+  private static boolean isWords(String text) {
+    return text.strip().matches("(?!null$)\\w.*");
   }
 
   private static Optional<Object> utc(String text) {
