@@ -231,7 +231,7 @@ public record Database(String url, Optional<Credentials> credentials) {
       return " (move the file away, and a new one is created)";
     }
     return isSqlite() && cause.getErrorCode() == SQLITE_FULL
-        ? " (enlarge its volume or free 20 MB on it; nothing in the file is lost)"
+        ? " (enlarge its volume or free 100 MB on it; nothing in the file is lost)"
         : "";
   }
 
