@@ -3,10 +3,12 @@ package io.productify.optimizer.plan.safety;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.Engine.Need;
 import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.engine.Hybrid;
 import io.productify.optimizer.plan.engine.NoPlanException;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.engine.PlanPrice;
 import io.productify.optimizer.plan.engine.PlanProblem;
+import io.productify.optimizer.plan.engine.Reactive;
 import io.productify.optimizer.plan.safety.SafePlan.Correction;
 import io.productify.optimizer.plan.safety.SafePlan.EngineFault;
 import io.productify.optimizer.plan.safety.SafePlan.ServedSteps;
@@ -14,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The safety rules that every plan passes before it is served, in this order:
@@ -69,16 +72,30 @@ public final class SafetyShell {
     if (usable(proposal, problem, served)) {
       return bounded(proposal, problem, served, List.of());
     }
-    Optional<Proposal> afresh =
-        rescue
-            .filter(engine -> proposal.isFromLoad() && !engine.name().equals(proposal.engine()))
-            .map(engine -> Proposal.of(engine, problem));
-    if (afresh.filter(rescued -> usable(rescued, problem, served)).isPresent()) {
-      return bounded(afresh.get(), problem, served, List.of(proposal));
-    }
     List<Proposal> refused = new ArrayList<>(List.of(proposal));
-    afresh.ifPresent(refused::add);
+    for (Engine engine : replacements(proposal)) {
+      Proposal afresh = Proposal.of(engine, problem);
+      if (usable(afresh, problem, served)) {
+        return bounded(afresh, problem, served, refused);
+      }
+      refused.add(afresh);
+    }
     return fallback(problem.fleet(), served, refused);
+  }
+
+  /**
+   * Returns the engines to try after a failure. If the failed one had reactive rules, they hold for
+   * as long as they work.
+   */
+  private List<Engine> replacements(Proposal failed) {
+    return rescue
+        .filter(engine -> failed.isFromLoad() && !engine.name().equals(failed.engine()))
+        .map(
+            engine ->
+                failed.needs().contains(Need.SIGNALS)
+                    ? List.of(new Hybrid(engine), new Reactive(), engine)
+                    : List.of(engine))
+        .orElse(List.of());
   }
 
   private static boolean usable(Proposal proposal, PlanProblem problem, ServedSteps served) {
@@ -182,21 +199,25 @@ public final class SafetyShell {
    * The result of an engine: a plan, or the reason why there is none.
    *
    * @param engine the engine's name
-   * @param isFromLoad whether it planned from the load
+   * @param needs the input that it planned from
    * @param plan empty if it found none
    * @param failure why it found none, for an operator; empty with a plan
    * @param cause the exception, if the engine has a bug
    */
   public record Proposal(
       String engine,
-      boolean isFromLoad,
+      Set<Need> needs,
       Optional<Plan> plan,
       String failure,
       Optional<Throwable> cause) {
 
     /** Returns a plan that was made from the load. */
     static Proposal planned(String engine, Plan plan) {
-      return new Proposal(engine, true, Optional.of(plan), "", Optional.empty());
+      return new Proposal(engine, Set.of(Need.LOAD), Optional.of(plan), "", Optional.empty());
+    }
+
+    public boolean isFromLoad() {
+      return needs.contains(Need.LOAD);
     }
 
     /**
@@ -204,7 +225,6 @@ public final class SafetyShell {
      * {@code OutOfMemoryError}.
      */
     public static Proposal of(Engine engine, PlanProblem problem) {
-      boolean fromLoad = engine.needs().contains(Need.LOAD);
       Optional<Plan> plan = Optional.empty();
       String failure = "";
       Optional<Throwable> cause = Optional.empty();
@@ -217,7 +237,7 @@ public final class SafetyShell {
         failure = failed(engine.name());
         cause = Optional.of(e);
       }
-      return new Proposal(engine.name(), fromLoad, plan, failure, cause);
+      return new Proposal(engine.name(), engine.needs(), plan, failure, cause);
     }
 
     /** Returns the message for operators; the exception itself is only logged. */

@@ -13,9 +13,14 @@ import io.productify.optimizer.plan.engine.reactive.Reconciliation;
 import io.productify.optimizer.plan.engine.reactive.RuleInput;
 import io.productify.optimizer.plan.engine.reactive.Signals;
 import io.productify.optimizer.plan.engine.reactive.Timers;
+import io.productify.optimizer.plan.safety.SafePlan;
+import io.productify.optimizer.plan.safety.SafePlan.ServedSteps;
+import io.productify.optimizer.plan.safety.SafetyShell;
+import io.productify.optimizer.plan.safety.SafetyShell.Proposal;
 import io.productify.optimizer.testing.RandomCases;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -158,6 +163,32 @@ class HybridTest {
           }
         });
     assertThat(added[0]).isPositive();
+  }
+
+  @Test
+  void thePlanThatReplacesAFailedOneKeepsTheRules() {
+    Engine failing = FakeEngine.failing("exact");
+    Fleet fleet = new Fleet(3, 0, new Limits(1, 20), new Ramp(20, 20));
+    PlanProblem idle = PlanProblems.withFleet(PlanProblems.serving(3, 1, 1, 1, 1), fleet);
+    int raised = 0;
+    Random random = new Random(1);
+    for (int i = 0; i < 100; i++) {
+      RuleInput ruleInput = ruleInput(idle, random);
+      PlanProblem problem =
+          idle.withSignals(new ClusterSignals(Optional.of(ruleInput), Optional.empty()));
+      for (Engine rescue : List.of(PLANNER, failing)) {
+        SafePlan safe =
+            new SafetyShell(rescue)
+                .admit(
+                    Proposal.of(new Hybrid(failing), problem),
+                    problem,
+                    new ServedSteps(1, 3, true));
+        assertThat(safe.fallback()).isTrue();
+        assertThat(safe.desired()[0]).isGreaterThanOrEqualTo(Hybrid.floor(ruleInput));
+      }
+      raised += Hybrid.floor(ruleInput) > 3 ? 1 : 0;
+    }
+    assertThat(raised).isPositive();
   }
 
   @Test

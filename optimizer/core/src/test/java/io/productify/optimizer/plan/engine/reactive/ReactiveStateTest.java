@@ -137,6 +137,16 @@ class ReactiveStateTest {
   }
 
   @Test
+  void aChangeThatAWrongClockHasDatedInTheFutureStartsNoLastingCooldown() {
+    ReactiveState state =
+        ReactiveState.NEW.answered(
+            new ReactiveState.Acted(5, 6, START.plus(Duration.ofDays(8))),
+            Set.of(Trigger.AVERAGE_CPU));
+    assertThat(timersAt(state, 0).muted()).isEmpty();
+    assertThat(timersAt(state, 0).sinceUp()).contains(Duration.ofDays(8));
+  }
+
+  @Test
   void anAnswerThatChangesNothingStartsNoCooldown() {
     ReactiveState state =
         ReactiveState.NEW.answered(
