@@ -25,7 +25,8 @@ class ReleasedRoutesTest {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @ParameterizedTest
-  @ValueSource(strings = {"dca8f1a", "eb7befb", "9951f2bf", "ceeef472", "382c7073", "06ccf107"})
+  @ValueSource(
+      strings = {"dca8f1a", "eb7befb", "9951f2bf", "ceeef472", "382c7073", "06ccf107", "65656c0d"})
   void nothingIsGone(String release) throws IOException {
     Set<String> released = names(JSON.readTree(ReleasedStore.bytes(release, "openapi.json")));
     assertThat(released).contains("post /optimize request/check/metric_app_name");

@@ -60,7 +60,8 @@ class FullVolumeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"dca8f1a", "eb7befb", "9951f2bf", "ceeef472", "382c7073", "06ccf107"})
+  @ValueSource(
+      strings = {"dca8f1a", "eb7befb", "9951f2bf", "ceeef472", "382c7073", "06ccf107", "65656c0d"})
   void aReleasedStoreWithoutAnyRoomGivesItsStateAndIsMigratedLater(
       String release, @TempDir Path roomy) throws IOException {
     List<StateRecord> expected;

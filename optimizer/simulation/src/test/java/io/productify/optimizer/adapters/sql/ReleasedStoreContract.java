@@ -44,7 +44,8 @@ abstract class ReleasedStoreContract {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"dca8f1a", "eb7befb", "9951f2bf", "ceeef472", "382c7073", "06ccf107"})
+  @ValueSource(
+      strings = {"dca8f1a", "eb7befb", "9951f2bf", "ceeef472", "382c7073", "06ccf107", "65656c0d"})
   void allRowsAreReadBeforeAndAfterTheUpdate(String release) throws SQLException, IOException {
     Database database = writtenBy(release);
     assertRows(release, database);
