@@ -15,11 +15,14 @@ services:
   swarmctl:
     image: ${IMAGES:-localhost/productify}/swarmctl:0.5.0
     environment:
-      OPTIMIZER_URL: http://optimizer:8080
+      # This name exists only on the network that Docker encrypts.
+      OPTIMIZER_URL: http://optimizer-encrypted:8080
+      OPTIMIZER_ALLOW_INSECURE: 'true'
       OPTIMIZER_TOKEN_FILE: /run/secrets/swarmctl_token
       SWARMCTL_CADVISOR: http://tasks.cadvisor:8080/metrics
       SWARMCTL_TRAEFIK: http://tasks.${TRAEFIK:-traefik}:${TRAEFIK_PORT:-8080}/metrics
     secrets: [swarmctl_token]
+    networks: [default, encrypted]
     # The socket gives full control of the swarm: see docs/how-to/secure.md.
     volumes: [/var/run/docker.sock:/var/run/docker.sock]
     # It undoes or finishes a drain before it stops.
@@ -62,8 +65,7 @@ services:
       OPTIMIZER_SERIES_RESPONSE_TIME_COUNT: traefik_service_request_duration_seconds_count
     secrets: [swarmctl_token]
     volumes: [decisions:/data]
-    # The console.
-    ports: [{target: 8080, published: 8888, mode: host}]
+    networks: {default: {}, encrypted: {aliases: [optimizer-encrypted]}}
     cap_drop: [ALL]
     deploy:
       <<: *on-a-manager
@@ -109,6 +111,10 @@ services:
     deploy:
       mode: global
       endpoint_mode: dnsrr
+
+networks:
+  # Between machines it needs the IP protocol 50 (ESP). With PLACEMENT, its traffic stays on one machine.
+  encrypted: {driver_opts: {encrypted: 'true'}}
 
 secrets:
   swarmctl_token: {external: true}

@@ -3,7 +3,9 @@
 #
 # Only one agent may scale a job. For a standby, add a high_availability block to the configuration.
 #
-#   nomad var put nomad/jobs/productify-autoscaler optimizer_token="..."
+# It needs the token and the certificate of optimizer.nomad.hcl:
+#
+#   nomad var put nomad/jobs/productify-autoscaler optimizer_token="..." optimizer_cert=@optimizer.pem
 #
 # With ACLs, bind a policy to this job: docs/how-to/secure-nomad.md.
 
@@ -78,15 +80,19 @@ job "productify-autoscaler" {
           strategy "productify-scaler" {
             driver = "productify-scaler"
             config = {
-              {{ range nomadService 1 (env "NOMAD_ALLOC_ID") "productify-optimizer" }}
-              optimizer_url = "http://{{ .Address }}:{{ .Port }}"
+              {{ range nomadService 1 (env "NOMAD_ALLOC_ID") "productify-optimizer-tls" }}
+              optimizer_url = "https://{{ .Address }}:{{ .Port }}"
               {{ end }}
-              # Allows sending the token unencrypted between the machines of the cluster. Remove
-              # this line if the optimizer uses https.
-              optimizer_allow_insecure = "true"
+              optimizer_ca_file         = "{{ env "NOMAD_TASK_DIR" }}/optimizer.pem"
+              optimizer_tls_server_name = "productify-optimizer"
             }
           }
         EOT
+      }
+
+      template {
+        destination = "local/optimizer.pem"
+        data        = "{{ with nomadVar \"nomad/jobs/productify-autoscaler\" }}{{ .optimizer_cert }}{{ end }}"
       }
 
       template {

@@ -1,8 +1,11 @@
 # The optimizer as a Nomad job. deploy/optimizer.Dockerfile builds the image.
 #
-# Create the Nomad variable with the token first:
+# Create the Nomad variable with the token and a certificate first. The agent's job trusts only this certificate.
 #
-#   nomad var put nomad/jobs/productify-optimizer optimizer_token="$(openssl rand -hex 32)"
+#   openssl req -x509 -newkey rsa:3072 -nodes -days 36500 -keyout optimizer.key -out optimizer.pem \
+#     -subj /CN=productify-optimizer -addext subjectAltName=DNS:productify-optimizer
+#   nomad var put nomad/jobs/productify-optimizer optimizer_token="$(openssl rand -hex 32)" \
+#     tls_cert=@optimizer.pem tls_key=@optimizer.key
 
 job "productify-optimizer" {
   datacenters = ["dc1"]
@@ -20,9 +23,20 @@ job "productify-optimizer" {
     }
 
     network {
+      # For scrapes and health checks, which need no token.
       port "http" {
         to = 8080
       }
+      # For the agent and the console.
+      port "https" {
+        to = 8443
+      }
+    }
+
+    service {
+      name     = "productify-optimizer-tls"
+      port     = "https"
+      provider = "nomad"
     }
 
     service {
@@ -44,7 +58,7 @@ job "productify-optimizer" {
 
       config {
         image           = "productify/optimizer:0.5.0"
-        ports           = ["http"]
+        ports           = ["http", "https"]
         readonly_rootfs = true
       }
 
@@ -52,6 +66,9 @@ job "productify-optimizer" {
       # the plan depend on the interval.
       env {
         QUARKUS_HTTP_PORT                 = "8080"
+        OPTIMIZER_TLS_PORT                = "8443"
+        OPTIMIZER_TLS_CERT_FILE           = "${NOMAD_SECRETS_DIR}/optimizer.pem"
+        OPTIMIZER_TLS_KEY_FILE            = "${NOMAD_SECRETS_DIR}/optimizer.key"
         OPTIMIZER_PROMETHEUS_URL          = "http://prometheus.example.com:9090"
         OPTIMIZER_TIMEZONE                = "Europe/Berlin" # that of your users
         OPTIMIZER_SCRAPE_INTERVAL_SECONDS = "15"
@@ -67,6 +84,16 @@ job "productify-optimizer" {
         destination = "secrets/token.env"
         env         = true
         data        = "OPTIMIZER_TOKEN={{ with nomadVar \"nomad/jobs/productify-optimizer\" }}{{ .optimizer_token }}{{ end }}\n"
+      }
+
+      template {
+        destination = "secrets/optimizer.pem"
+        data        = "{{ with nomadVar \"nomad/jobs/productify-optimizer\" }}{{ .tls_cert }}{{ end }}"
+      }
+
+      template {
+        destination = "secrets/optimizer.key"
+        data        = "{{ with nomadVar \"nomad/jobs/productify-optimizer\" }}{{ .tls_key }}{{ end }}"
       }
 
       # The identity and the next templates are only for the engine node-share, which reads the nodes.

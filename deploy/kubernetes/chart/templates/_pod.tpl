@@ -69,3 +69,8 @@ securityContext: {{ mergeOverwrite $context ($own.securityContext | default dict
 {{- define "productify.tokenSecret" -}}
 {{ .Values.tokenSecret | default "productify-token" | quote }}
 {{- end }}
+
+{{/* Not empty if the optimizer has a port with TLS. Without a controller, nobody makes its certificate or uses it. */}}
+{{- define "productify.tls" -}}
+{{ if ne (int .Values.controller.replicas) 0 }}true{{ end }}
+{{- end }}

@@ -20,7 +20,9 @@ spec:
         - name: controller
           env:
             - name: OPTIMIZER_URL
-              value: http://productify-optimizer:8080
+              value: https://productify-optimizer:8443
+            - name: OPTIMIZER_TLS_SECRET
+              value: productify-tls
             - name: OPTIMIZER_TOKEN_FILE
               value: /etc/productify/token
             {{- if not .Values.tokenSecret }}
@@ -45,6 +47,9 @@ spec:
           {{- include "productify.container" $component | nindent 10 }}
           volumeMounts:
             - {name: token, mountPath: /etc/productify, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
       volumes:
+        - name: tmp
+          emptyDir: {}
         - name: token
           secret: {secretName: {{ include "productify.tokenSecret" . }}}

@@ -5,6 +5,7 @@
 {{- fail "set optimizer.postgresql.url: several optimizers need one PostgreSQL, and its user and password have no effect without it" }}
 {{- end }}
 {{- $claim := and .Values.optimizer.storage.size (not $postgresql.url) }}
+{{- $tls := include "productify.tls" . }}
 {{- $account := .Values.optimizer.serviceAccount | default dict }}
 {{- $accountName := $account.name | default (empty $account.create | ternary "default" "productify-optimizer") }}
 {{- if and $account.annotations (not $account.create) }}
@@ -53,6 +54,12 @@ spec:
               value: {{ required "set prometheusUrl, for example --set prometheusUrl=http://prometheus.monitoring:9090" .Values.prometheusUrl | quote }}
             - name: OPTIMIZER_TOKEN_FILE
               value: /etc/productify/token
+            {{- if $tls }}
+            # The controller sends its token to the port with TLS. The other is for scrapes, probes and port-forward.
+            - {name: OPTIMIZER_TLS_CERT_FILE, value: /etc/productify-tls/tls.crt}
+            - {name: OPTIMIZER_TLS_KEY_FILE, value: /etc/productify-tls/tls.key}
+            - {name: OPTIMIZER_TLS_PORT, value: '8443'}
+            {{- end }}
             - name: OPTIMIZER_PLATFORM
               value: kubernetes
             - name: CONTAINER_MEMORY_BYTES
@@ -81,6 +88,7 @@ spec:
             {{- end }}
           ports:
             - {name: http, containerPort: 8080}
+            - {name: https, containerPort: 8443}
           startupProbe:
             httpGet: {path: /health/live, port: http}
             periodSeconds: 2
@@ -93,6 +101,9 @@ spec:
           {{- include "productify.container" $component | nindent 10 }}
           volumeMounts:
             - {name: token, mountPath: /etc/productify, readOnly: true}
+            {{- if $tls }}
+            - {name: productify-tls, mountPath: /etc/productify-tls, readOnly: true}
+            {{- end }}
             - {name: data, mountPath: /data}
             - {name: tmp, mountPath: /tmp}
             {{- range .Values.optimizer.volumeMounts }}
@@ -105,6 +116,10 @@ spec:
         # With the key named, the pod waits until the Secret has a token.
         - name: token
           secret: {secretName: {{ include "productify.tokenSecret" . }}{{ if not .Values.tokenSecret }}, items: [{key: token, path: token}]{{ end }}}
+        {{- if $tls }}
+        - name: productify-tls
+          secret: {secretName: productify-tls, items: [{key: tls.crt, path: tls.crt}, {key: tls.key, path: tls.key}]}
+        {{- end }}
         {{- range .Values.optimizer.volumes }}
         - {{ toJson . }}
         {{- end }}
@@ -130,6 +145,9 @@ spec:
   {{- end }}
   ports:
     - {name: http, port: 8080, targetPort: http}
+    {{- if $tls }}
+    - {name: https, port: 8443, targetPort: https}
+    {{- end }}
 {{- if $claim }}
 ---
 apiVersion: v1

@@ -26,7 +26,7 @@ spec:
     matchLabels: {app.kubernetes.io/name: productify-{{ . }}}
   policyTypes: [Ingress, Egress]
   ingress:
-    - ports: [{port: http}]
+    - ports: [{port: http}{{ if eq . "optimizer" }}, {port: https}{{ end }}]
       from:
         - podSelector:
             matchLabels: {app.kubernetes.io/name: productify-controller}

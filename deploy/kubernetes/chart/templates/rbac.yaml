@@ -54,6 +54,7 @@ metadata:
 rules:
   - {apiGroups: [coordination.k8s.io], resources: [leases], verbs: [create]}
   - {apiGroups: [coordination.k8s.io], resources: [leases], resourceNames: [productify-controller], verbs: [get, patch]}
+  - {apiGroups: [''], resources: [secrets], resourceNames: [productify-tls], verbs: [get, patch]}
   {{- if not .Values.tokenSecret }}
   - {apiGroups: [''], resources: [secrets], resourceNames: [productify-token], verbs: [get, patch]}
   {{- end }}

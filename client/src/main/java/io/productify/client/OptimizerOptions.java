@@ -92,13 +92,7 @@ public final class OptimizerOptions {
     return token;
   }
 
-  /** Returns a client, which opens no connection yet. */
-  public OptimizerClient client(Log log) {
-    return client(log, this::token);
-  }
-
-  /** Returns a client whose token comes from elsewhere. */
-  public OptimizerClient client(Log log, Supplier<String> token) {
+  public URI address() {
     URI address = Http.url("--optimizer", url.replaceAll("/+$", ""));
     if (url.contains("@") || url.contains("?")) {
       throw new Failure(
@@ -107,6 +101,22 @@ public final class OptimizerOptions {
     if (!HostNames.hasHost(address)) {
       throw new Failure("--optimizer must name a host; over https, one without an underscore");
     }
+    return address;
+  }
+
+  /** Trusts the certificates of this file, in place of those of {@code --optimizer-ca-file}. */
+  public void trust(Path certificates) {
+    caFile = certificates.toString();
+  }
+
+  /** Returns a client, which opens no connection yet. */
+  public OptimizerClient client(Log log) {
+    return client(log, this::token);
+  }
+
+  /** Returns a client whose token comes from elsewhere. */
+  public OptimizerClient client(Log log, Supplier<String> token) {
+    URI address = address();
     Tls tls = tls();
     if (!tls.files().isEmpty() && !address.getScheme().equals("https")) {
       throw new Failure("certificates have no effect over http: begin --optimizer with https://");

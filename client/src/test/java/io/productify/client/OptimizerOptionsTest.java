@@ -52,6 +52,14 @@ class OptimizerOptionsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"https://user:SECRET@a.test", "https://a.test/?token=SECRET", "user:SECRET@a.test"})
+  void aRefusedAddressIsNotRepeated(String address) {
+    assertThatThrownBy(() -> client("--optimizer=" + address))
+        .hasMessageStartingWith("--optimizer must")
+        .hasMessageNotContaining("SECRET");
+  }
+
+  @ParameterizedTest
   @CsvSource({"127.0.0.1, 127.0.0.1", "::1, [0:0:0:0:0:0:0:1]"})
   void aNameWithAnUnderscoreIsReplacedByItsAddress(String address, String host) throws Exception {
     URI url =

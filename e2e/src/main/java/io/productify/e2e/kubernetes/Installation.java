@@ -33,7 +33,7 @@ public final class Installation {
   final PrometheusServer prometheus;
 
   private final Scene scene;
-  private final String token = UUID.randomUUID().toString();
+  final String token = UUID.randomUUID().toString();
 
   /** A controller that runs. */
   public record Controller(ChildProcess process, int port) {

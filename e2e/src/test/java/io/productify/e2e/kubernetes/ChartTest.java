@@ -4,15 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.client.Json;
+import io.productify.e2e.parts.Http;
+import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
+import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -171,6 +177,55 @@ class ChartTest {
     assertThat(plane.token()).hasSizeGreaterThan(30).isEqualTo(token);
   }
 
+  @Test
+  void theControllerMakesACertificateAndGetsItsPlansOverTls() {
+    int port = FreePorts.next();
+    plane.helm("upgrade", URL).orThrow();
+    try (ChildProcess controller =
+        cluster
+            .startController("--tls-secret=productify-tls", "--optimizer=https://localhost:" + port)
+            .awaitLead()
+            .process()) {
+      Map<String, String> made = object("/api/v1", "secrets/productify-tls").texts("data");
+      plane.helm("upgrade", "--reuse-values").orThrow();
+      plane.apply(rendered(" --show-only templates/tls.yaml")).orThrow();
+      assertThat(object("/api/v1", "secrets/productify-tls").texts("data")).isEqualTo(made);
+
+      OptimizerService optimizer =
+          OptimizerService.start(
+              SCENE,
+              cluster.token,
+              Map.of(
+                  "OPTIMIZER_DECISIONS_URL", "jdbc:sqlite:" + SCENE.path("tls.db"),
+                  "OPTIMIZER_PROMETHEUS_URL", cluster.prometheus.address(),
+                  "OPTIMIZER_TLS_PORT", Integer.toString(port),
+                  "OPTIMIZER_TLS_CERT_FILE", mounted(made, "tls.crt"),
+                  "OPTIMIZER_TLS_KEY_FILE", mounted(made, "tls.key")));
+      cluster.deployment("encrypted").create(1, 0).autoscale("load: 'http:encrypted'");
+
+      Await.until("a request, in a scrape without TLS", () -> hasHadARequest(optimizer));
+      optimizer.kill();
+      controller.stop();
+      assertThat(controller.log().lines()).noneMatch(line -> line.contains("unencrypted"));
+    }
+    assertThat(rendered("")).contains("value: https://productify-optimizer:8443");
+  }
+
+  private static String mounted(Map<String, String> secret, String key) {
+    byte[] content = Base64.getDecoder().decode(secret.get(key));
+    return SCENE.write(key, new String(content, StandardCharsets.US_ASCII)).toString();
+  }
+
+  private static boolean hasHadARequest(OptimizerService optimizer) {
+    try {
+      return Http.get("http://127.0.0.1:" + optimizer.port() + "/metrics")
+          .lines()
+          .anyMatch(line -> line.matches("pfy_optimizer_requests_total.* [1-9].*"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Helm 3 applies on the client, and Helm 4 on the server. */
   @ParameterizedTest
   @CsvSource({
@@ -181,7 +236,9 @@ class ChartTest {
     "382c7073, false",
     "382c7073, true",
     "06ccf107, false",
-    "06ccf107, true"
+    "06ccf107, true",
+    "65656c0d, false",
+    "65656c0d, true"
   })
   void theReleasedChartIsUpgradedInPlace(String release, boolean serverSide) {
     uninstall();
@@ -244,7 +301,9 @@ class ChartTest {
 
   @Test
   void withoutAControllerHelmMakesTheToken() {
-    assertThat(rendered(",controller.replicas=0")).containsPattern("token: \".{56}\"");
+    assertThat(rendered(",controller.replicas=0"))
+        .containsPattern("token: \".{56}\"")
+        .doesNotContain("OPTIMIZER_TLS_CERT_FILE");
   }
 
   @Test

@@ -183,6 +183,17 @@ class SwarmFilesTest {
   }
 
   @Test
+  void theTokenTravelsOnlyOnAnEncryptedNetworkAndNoPortIsPublished() throws IOException {
+    JsonNode stack = read(shipped("swarmctl.yml"));
+    String alias = stack.at("/services/optimizer/networks/encrypted/aliases/0").asText();
+
+    assertThat(stack.at("/services/swarmctl/environment/OPTIMIZER_URL").asText())
+        .isEqualTo("http://%s:8080", alias);
+    assertThat(stack.at("/networks/encrypted/driver_opts").has("encrypted")).isTrue();
+    assertThat(stack.findValues("ports")).isEmpty();
+  }
+
+  @Test
   void thePrometheusOfTheStackDropsTheLifetimeOfStreams() throws IOException {
     String config =
         read(shipped("swarmctl.yml"))

@@ -1,9 +1,15 @@
 package io.productify.e2e.stand;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.productify.e2e.parts.HclText;
 import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
+import io.productify.e2e.process.ChildProcess;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 
 /** The shipped jobs of optimizer and agent, with the built programs in place of their images. */
 record ShippedJobs(SecuredNomad cluster, String prometheus) {
@@ -14,25 +20,31 @@ record ShippedJobs(SecuredNomad cluster, String prometheus) {
   void run(String namespace) {
     NomadAgent nomad = cluster.api();
     Parts parts = nomad.scene().parts();
+    makeCertificate();
     nomad.command(
         "var",
         "put",
         "nomad/jobs/productify-optimizer",
         TOKEN,
+        "tls_cert=@optimizer.pem",
+        "tls_key=@optimizer.key",
         "nomad_ca=@nomad-agent-ca.pem",
         "nomad_cert=@global-cli-nomad.pem",
         "nomad_key=@global-cli-nomad-key.pem");
-    nomad.command("var", "put", "nomad/jobs/productify-autoscaler", TOKEN);
+    nomad.command(
+        "var", "put", "nomad/jobs/productify-autoscaler", TOKEN, "optimizer_cert=@optimizer.pem");
     run(
         "optimizer",
         cluster.shipped("optimizer.acl.hcl"),
         job("optimizer", parts.optimizer())
             .set("QUARKUS_HTTP_PORT", "\"${NOMAD_PORT_http}\"\nQUARKUS_HTTP_HOST = \"127.0.0.1\"")
+            .set("OPTIMIZER_TLS_PORT", "\"${NOMAD_PORT_https}\"")
             .replace("/alloc/", "${NOMAD_ALLOC_DIR}/")
             .replace(":4646", ":" + cluster.port("client-1"))
             .set("size", "300"));
     Await.until(
-        "the optimizer's service", () -> !nomad.get("/v1/service/productify-optimizer").isEmpty());
+        "the optimizer's service",
+        () -> !nomad.get("/v1/service/productify-optimizer-tls").isEmpty());
     run(
         "autoscaler",
         cluster.shipped("agent.acl.hcl").replace("prod", namespace),
@@ -40,6 +52,20 @@ record ShippedJobs(SecuredNomad cluster, String prometheus) {
             .setText("plugin_dir", parts.pluginDirectory().toString())
             .setText("bind_address", "127.0.0.1")
             .set("bind_port", "{{ env \"NOMAD_PORT_http\" }}"));
+  }
+
+  /** Runs the command in the header of the optimizer's job. */
+  private void makeCertificate() {
+    Scene scene = cluster.api().scene();
+    String job = HclText.read(scene.parts().policies().resolve("jobs/optimizer.nomad.hcl")).text();
+    String command =
+        job.substring(job.indexOf("openssl req"), job.indexOf("nomad var put")).replace("#", "");
+    ChildProcess openssl =
+        scene.start(
+            "openssl",
+            List.of("sh", "-c", "cd \"$0\" && " + command, scene.directory().toString()),
+            Map.of());
+    assertThat(openssl.awaitExit()).as(openssl.log().tail(5)).hasValue(0);
   }
 
   private HclText job(String name, Path program) {

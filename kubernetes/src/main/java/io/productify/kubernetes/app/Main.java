@@ -70,6 +70,7 @@ public final class Main implements Runnable {
   public void run() {
     Stabilizer.Stabilization stabilization = settings.stabilization();
     KubernetesClient client = client();
+    settings.trustTlsSecret(client, log);
     Planner planner = settings.planner(log, settings.token(client));
     Controller controller =
         new Controller(

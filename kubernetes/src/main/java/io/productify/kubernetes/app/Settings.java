@@ -6,12 +6,14 @@ import io.productify.client.Log;
 import io.productify.client.OptimizerOptions;
 import io.productify.client.Seconds;
 import io.productify.control.Stabilizer;
-import io.productify.kubernetes.cluster.TokenSecret;
+import io.productify.kubernetes.cluster.GeneratedSecret;
 import io.productify.kubernetes.reconcile.Planner;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.UUID;
 import java.util.function.Supplier;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -29,6 +31,13 @@ final class Settings {
       description =
           "A Secret that gets a random token if it has none, and is read while --token-file is missing (OPTIMIZER_TOKEN_SECRET).")
   String tokenSecret = OptimizerOptions.env("OPTIMIZER_TOKEN_SECRET", "");
+
+  @Option(
+      names = "--tls-secret",
+      paramLabel = "NAME",
+      description =
+          "A Secret with the optimizer's certificate, the only one to trust. If it has none, it gets a self-signed one (OPTIMIZER_TLS_SECRET).")
+  String tlsSecret = OptimizerOptions.env("OPTIMIZER_TLS_SECRET", "");
 
   @Option(
       names = "--interval",
@@ -108,9 +117,18 @@ final class Settings {
       optimizer.token();
       return optimizer::token;
     }
-    TokenSecret secret = new TokenSecret(client, tokenSecret);
-    secret.token();
-    return () -> optimizer.hasTokenFile() ? optimizer.token() : secret.token();
+    GeneratedSecret secret =
+        new GeneratedSecret(
+            client, tokenSecret, () -> Map.of("token", UUID.randomUUID().toString()));
+    secret.read("token");
+    return () -> optimizer.hasTokenFile() ? optimizer.token() : secret.read("token");
+  }
+
+  void trustTlsSecret(KubernetesClient client, Log log) {
+    if (!tlsSecret.isEmpty()) {
+      optimizer.trust(
+          OptimizerCertificate.follow(client, tlsSecret, optimizer.address().getHost(), log));
+    }
   }
 
   Planner planner(Log log, Supplier<String> token) {

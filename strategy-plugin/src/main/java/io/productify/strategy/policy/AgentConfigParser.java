@@ -28,6 +28,9 @@ public final class AgentConfigParser {
   private static final Pattern ADDRESS =
       Pattern.compile("(?:([A-Za-z0-9.-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}])?:)?([0-9]{1,5})");
 
+  private static final Pattern HOST_NAME =
+      Pattern.compile("(?i)(?=.{1,253}$)((?!-)[a-z0-9-]{1,63}(?<!-)(\\.(?!$)|$))+");
+
   private final Map<String, String> environment;
   private final Function<Tls, List<String>> mistakesInTls;
 
@@ -116,7 +119,11 @@ public final class AgentConfigParser {
     if (block.text(CLIENT_CERT).isPresent() != block.text(CLIENT_KEY).isPresent()) {
       block.mistake(CLIENT_CERT + " and " + CLIENT_KEY + " must be set together");
     }
-    return new Tls(caFile, cert.flatMap(file -> key.map(secret -> new Tls.Client(file, secret))));
+    return new Tls(
+        caFile,
+        cert.flatMap(file -> key.map(secret -> new Tls.Client(file, secret))),
+        Tls.Names.KEYS,
+        block.matching("optimizer_tls_server_name", HOST_NAME, "must be a host name"));
   }
 
   static Optional<Path> readableFile(ConfigBlock block, String key) {

@@ -73,6 +73,17 @@ class AgentConfigParserTest {
   }
 
   @Test
+  void theNameInTheCertificateIsAHostName() throws Exception {
+    String key = "optimizer_tls_server_name";
+    assertThat(parser.parse(Map.of(key, "the-optimizer.test")).tls().serverName())
+        .contains("the-optimizer.test");
+    for (String wrong : List.of("a_b", "a.", "-a", "a:8443", "a".repeat(64))) {
+      assertThatThrownBy(() -> parser.parse(Map.of(key, wrong)))
+          .hasMessageContaining("must be a host name");
+    }
+  }
+
+  @Test
   void warnsOfUnknownKeys() throws Exception {
     assertThat(parser.parse(Map.of("loglevel", "info")).warnings())
         .containsExactly("loglevel is not a known key and has no effect (did you mean log_level?)");

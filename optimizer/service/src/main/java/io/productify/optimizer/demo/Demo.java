@@ -41,6 +41,7 @@ public final class Demo extends Tool {
           "tls.cert-file",
           "tls.key-file",
           "tls.client-ca-file",
+          "tls.port",
           "decisions.user",
           "decisions.password",
           "decisions.password-file",

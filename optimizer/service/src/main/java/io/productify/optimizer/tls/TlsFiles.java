@@ -19,6 +19,7 @@ record TlsFiles(Path cert, Path key, Optional<Path> clientCa) {
   static final String CERT_FILE = PREFIX + "cert-file";
   static final String KEY_FILE = PREFIX + "key-file";
   static final String CLIENT_CA_FILE = PREFIX + "client-ca-file";
+  static final String PORT = PREFIX + "port";
 
   /**
    * Reads the configuration; empty if connections are not encrypted.
@@ -26,8 +27,14 @@ record TlsFiles(Path cert, Path key, Optional<Path> clientCa) {
    * @throws IllegalArgumentException if the certificate or the key is missing
    */
   static Optional<TlsFiles> of(OptimizerConfig.TlsKeys keys) {
-    if (keys.certFile().isEmpty() && keys.keyFile().isEmpty() && keys.clientCaFile().isEmpty()) {
+    if (Stream.of(keys.certFile(), keys.keyFile(), keys.clientCaFile(), keys.port())
+        .allMatch(Optional::isEmpty)) {
       return Optional.empty();
+    }
+    if (keys.port().isPresent() && keys.clientCaFile().isPresent()) {
+      throw new IllegalArgumentException(
+          "%s leaves a port that asks for no certificate: unset it or %s"
+              .formatted(PORT, CLIENT_CA_FILE));
     }
     return Optional.of(
         new TlsFiles(

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.spi.ConfigSource;
 
-/** Makes the only port of the service accept only TLS, if a key of {@code optimizer.tls} is set. */
+/**
+ * Makes the port of the service accept only TLS, if a file of {@code optimizer.tls} is set. With
+ * {@code optimizer.tls.port}, TLS has that port instead, and the other stays plain.
+ */
 public final class TlsPort implements ConfigSourceFactory {
 
   /** Overrides {@code application.properties}; the environment overrides it. */
@@ -26,10 +29,12 @@ public final class TlsPort implements ConfigSourceFactory {
     if (!encrypted) {
       return List.of();
     }
-    String port = value(keys, PORT).orElse(DEFAULT_PORT);
+    Optional<String> own = value(keys, TlsFiles.PORT);
+    String port = own.or(() -> value(keys, PORT)).orElse(DEFAULT_PORT);
+    String plain = own.isPresent() ? "enabled" : "disabled";
     return List.of(
         new PropertiesConfigSource(
-            Map.of("quarkus.http.ssl-port", port, "quarkus.http.insecure-requests", "disabled"),
+            Map.of("quarkus.http.ssl-port", port, "quarkus.http.insecure-requests", plain),
             "TLS on the port of the service",
             ORDINAL));
   }

@@ -123,9 +123,31 @@ class TlsStoresTest {
         .hasMessageStartingWith("optimizer.tls.cert-file is unset");
   }
 
+  @Test
+  void aPortForTlsNeedsACertificateAndExcludesMutualTls() {
+    Optional<Path> some = Optional.of(folder);
+    Optional<Path> none = Optional.empty();
+    Optional<Integer> port = Optional.of(8443);
+    assertThat(TlsFiles.of(keys(some, some, none, port))).isPresent();
+    assertThatThrownBy(() -> TlsFiles.of(keys(none, none, none, port)))
+        .hasMessageStartingWith("optimizer.tls.cert-file is unset");
+    assertThatThrownBy(() -> TlsFiles.of(keys(some, some, some, port)))
+        .hasMessageStartingWith("optimizer.tls.port leaves a port that asks for no certificate");
+  }
+
   private static OptimizerConfig.TlsKeys keys(
       Optional<Path> cert, Optional<Path> key, Optional<Path> clientCa) {
+    return keys(cert, key, clientCa, Optional.empty());
+  }
+
+  private static OptimizerConfig.TlsKeys keys(
+      Optional<Path> cert, Optional<Path> key, Optional<Path> clientCa, Optional<Integer> port) {
     return new OptimizerConfig.TlsKeys() {
+      @Override
+      public Optional<Integer> port() {
+        return port;
+      }
+
       @Override
       public Optional<Path> certFile() {
         return cert;

@@ -386,6 +386,9 @@ public interface OptimizerConfig {
      * PEM file with the certificate authorities of clients; every client then needs a certificate.
      */
     Optional<Path> clientCaFile();
+
+    /** Port for TLS; the usual port then stays open without TLS, for scrapes and health checks. */
+    Optional<Integer> port();
   }
 
   /** The API of Nomad. */
