@@ -201,7 +201,10 @@ class ChartTest {
                   "OPTIMIZER_TLS_PORT", Integer.toString(port),
                   "OPTIMIZER_TLS_CERT_FILE", mounted(made, "tls.crt"),
                   "OPTIMIZER_TLS_KEY_FILE", mounted(made, "tls.key")));
-      cluster.deployment("encrypted").create(1, 0).autoscale("load: 'http:encrypted'");
+      cluster
+          .deployment("encrypted")
+          .create(1, 0)
+          .autoscale("maxReplicas: 4, load: {name: 'istio:encrypted', serviceLevel: 99.9}");
 
       Await.until("a request, in a scrape without TLS", () -> hasHadARequest(optimizer));
       optimizer.kill();
