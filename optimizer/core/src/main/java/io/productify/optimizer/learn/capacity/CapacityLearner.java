@@ -47,6 +47,9 @@ public final class CapacityLearner {
 
   private Capacity.Drop drop = new Capacity.Drop(0, 0, false);
 
+  /** The capacity before the open trial, during which it already follows the work of a request. */
+  private double beforeTheTrial;
+
   /** The samples since the last update of the estimate. */
   private Sample window = Sample.NONE;
 
@@ -90,6 +93,7 @@ public final class CapacityLearner {
     copy.probe = probe;
 
     copy.drop = drop;
+    copy.beforeTheTrial = beforeTheTrial;
     copy.window = window;
     copy.limited = limited;
     copy.failing = failing;
@@ -114,6 +118,7 @@ public final class CapacityLearner {
             state.whole("drop.at", drop.epochSecond()),
             state.number("drop.before", drop.before()),
             state.flag("drop.release", drop.release()));
+    beforeTheTrial = state.number("before_the_trial", beforeTheTrial);
     window = window.exchange(state, "window");
     limited = state.number("limited", limited);
     latencySeconds = state.number("latency_seconds", latencySeconds);
@@ -220,6 +225,7 @@ public final class CapacityLearner {
     if (sample.requests() == 0 || !model.hasBegun()) {
       return Causes.NONE;
     }
+    beforeTheTrial = shortage.isOpen() ? beforeTheTrial : model.capacity(conditions);
     free = model.hasFreeRequests(sample);
     room = probe.replicas() == 0 && !shortage.isOpen() && model.hadRoomFor(sample, conditions);
     model =
@@ -521,7 +527,7 @@ public final class CapacityLearner {
       drop =
           isDropped(before, since) && !conditions.released()
               ? drop
-              : new Capacity.Drop(since, before, conditions.released());
+              : new Capacity.Drop(since, Math.max(before, beforeTheTrial), conditions.released());
       curve.clear();
     }
     return causes;
