@@ -77,7 +77,7 @@
     <!-- Build tools. -->
     <compiler.plugin.version>3.15.0</compiler.plugin.version>
     <surefire.version>3.5.6</surefire.version>
-    <spotless.version>3.11.0</spotless.version>
+    <spotless.version>3.12.0</spotless.version>
     <nullaway.version>0.14.3</nullaway.version>
     <errorprone.version>2.42.0</errorprone.version>
     <cyclonedx.version>2.9.3</cyclonedx.version>
@@ -374,7 +374,7 @@
       </activation>
       <properties>
         <errorprone.version>2.52.0</errorprone.version>
-        <google-java-format.version>1.30.0</google-java-format.version>
+        <google-java-format.version>2.0.0</google-java-format.version>
       </properties>
     </profile>
   </profiles>

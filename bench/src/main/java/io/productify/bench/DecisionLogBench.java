@@ -59,10 +59,9 @@ public final class DecisionLogBench {
     DecisionSummary[] entries = entries();
     Optional<Database.Credentials> login =
         Optional.ofNullable(System.getenv("BENCH_DB_USER"))
-            .map(
-                user ->
-                    new Database.Credentials(
-                        user, () -> System.getenv().getOrDefault("BENCH_DB_PASSWORD", "")));
+            .map(user ->
+                new Database.Credentials(
+                    user, () -> System.getenv().getOrDefault("BENCH_DB_PASSWORD", "")));
     Database place = new Database(arguments[0], login);
     LogWriter.Settings settings =
         new LogWriter.Settings(

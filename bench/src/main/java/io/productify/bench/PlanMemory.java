@@ -45,14 +45,12 @@ public final class PlanMemory {
 
   private static void plan(MilpEngine engine, PlanProblem[] problems, int plans) {
     IntStream.range(0, THREADS)
-        .mapToObj(
-            thread ->
-                new Thread(
-                    () -> {
-                      for (int i = thread; i < plans; i += THREADS) {
-                        engine.plan(problems[i % PROBLEMS]);
-                      }
-                    }))
+        .mapToObj(thread ->
+            new Thread(() -> {
+              for (int i = thread; i < plans; i += THREADS) {
+                engine.plan(problems[i % PROBLEMS]);
+              }
+            }))
         .peek(Thread::start)
         .toList()
         .forEach(PlanMemory::join);

@@ -42,14 +42,13 @@ public final class QueueTable {
       PlayedTrace played =
           read(Path.of(file), Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]));
       IntStream.of(30, 120, 600)
-          .forEach(
-              wait ->
-                  replays.add(
-                      new QueueReplay(
-                          played,
-                          Map.of(Parameter.SERVICE_LEVEL, 99.0, Parameter.MAX_WAIT, wait),
-                          new Limits(1, 80),
-                          60)));
+          .forEach(wait ->
+              replays.add(
+                  new QueueReplay(
+                      played,
+                      Map.of(Parameter.SERVICE_LEVEL, 99.0, Parameter.MAX_WAIT, wait),
+                      new Limits(1, 80),
+                      60)));
     }
     List<QueueReplay.Result> results = replays.parallelStream().map(QueueReplay::run).toList();
     System.out.println(
@@ -60,10 +59,9 @@ public final class QueueTable {
           result.trace(),
           result.maxWaitSeconds(),
           Stream.concat(Stream.of(result.optimizer()), result.rules().stream())
-              .map(
-                  row ->
-                      String.format(
-                          Locale.ROOT, "%.2f %%, %.0f", row.inTimePercent(), row.replicaHours()))
+              .map(row ->
+                  String.format(
+                      Locale.ROOT, "%.2f %%, %.0f", row.inTimePercent(), row.replicaHours()))
               .collect(Collectors.joining(" | ")));
     }
     List<QueueReplay.Result> possible =

@@ -122,15 +122,13 @@ public final class StoredDay {
             .start();
     List<DecisionSummary> decisions = new ArrayList<>();
     run.installation()
-        .record(
-            (stages, context) ->
-                stages
-                    .plan(context, state -> state)
-                    .thenApply(
-                        decision -> {
-                          decisions.add(DecisionSummary.of(decision));
-                          return decision;
-                        }));
+        .record((stages, context) ->
+            stages
+                .plan(context, state -> state)
+                .thenApply(decision -> {
+                  decisions.add(DecisionSummary.of(decision));
+                  return decision;
+                }));
     run.play("24h");
     return decisions;
   }

@@ -23,10 +23,8 @@ public record Decision(Plan plan, Json answer, String application) {
    */
   public Optional<Integer> recommended() {
     return PlanJson.wholeNumber(answer.at("recommended"), Limits.MAX_COUNT)
-        .or(
-            () ->
-                Optional.of(plan.desired().get(0))
-                    .filter(any -> !plan.noChange() && !plan.fallback()));
+        .or(() ->
+            Optional.of(plan.desired().get(0)).filter(any -> !plan.noChange() && !plan.fallback()));
   }
 
   /** Returns the pool that needs another machine for this application, if any. */

@@ -39,22 +39,21 @@ public record OptimizerClient(Transport transport) {
    */
   public static OptimizerClient at(
       URI url, Supplier<String> token, OptimizerConnection connection, Executor threads) {
-    return new OptimizerClient(
-        (path, application, body) -> {
-          Optional<String> secret = Optional.of(token.get());
-          OptimizerConnection.Call call =
-              new OptimizerConnection.Call(
-                  URI.create(url + path), application, () -> secret, body::toString);
-          try {
-            return connection.post(call, threads).join();
-          } catch (CompletionException e) {
-            CallFailure failure = CallFailure.of(e);
-            throw failure.isUnanswered()
-                ? failure.worded(
-                    "the optimizer at " + url + " does not respond: " + failure.getMessage())
-                : failure;
-          }
-        });
+    return new OptimizerClient((path, application, body) -> {
+      Optional<String> secret = Optional.of(token.get());
+      OptimizerConnection.Call call =
+          new OptimizerConnection.Call(
+              URI.create(url + path), application, () -> secret, body::toString);
+      try {
+        return connection.post(call, threads).join();
+      } catch (CompletionException e) {
+        CallFailure failure = CallFailure.of(e);
+        throw failure.isUnanswered()
+            ? failure.worded(
+                "the optimizer at " + url + " does not respond: " + failure.getMessage())
+            : failure;
+      }
+    });
   }
 
   /**

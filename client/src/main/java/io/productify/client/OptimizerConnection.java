@@ -93,13 +93,12 @@ public record OptimizerConnection(
     CompletableFuture<Json> answer = failingAfter(timeouts.call());
     var unused =
         attempt(call, thread, answer)
-            .exceptionallyCompose(
-                fault ->
-                    CallFailure.of(fault).mayPass() && !answer.isDone()
-                        ? timer
-                            .apply(timeouts.pause())
-                            .thenCompose(paused -> attempt(call, thread, answer))
-                        : CompletableFuture.failedFuture(fault))
+            .exceptionallyCompose(fault ->
+                CallFailure.of(fault).mayPass() && !answer.isDone()
+                    ? timer
+                        .apply(timeouts.pause())
+                        .thenCompose(paused -> attempt(call, thread, answer))
+                    : CompletableFuture.failedFuture(fault))
             .whenComplete((body, fault) -> settle(answer, body, fault));
     return answer;
   }
@@ -117,12 +116,11 @@ public record OptimizerConnection(
       Call call, Executor thread, CompletableFuture<Json> answer) {
     CompletableFuture<Json> reply = failingAfter(timeouts.attempt());
     var unused = answer.whenComplete((body, fault) -> reply.cancel(false));
-    thread.execute(
-        () -> {
-          if (!reply.isDone()) {
-            send(call, reply);
-          }
-        });
+    thread.execute(() -> {
+      if (!reply.isDone()) {
+        send(call, reply);
+      }
+    });
     return reply;
   }
 

@@ -35,11 +35,10 @@ public final class PlanJson {
     }
     List<Integer> desired =
         counts(answer.list("desired"))
-            .orElseThrow(
-                () ->
-                    unusable(
-                        "has a desired count that is not a whole number from 0 to "
-                            + Limits.MAX_COUNT));
+            .orElseThrow(() ->
+                unusable(
+                    "has a desired count that is not a whole number from 0 to "
+                        + Limits.MAX_COUNT));
     long steps = (askedSeconds - 1) / stepSeconds + 1;
     if (desired.size() > steps) {
       throw unusable(
@@ -73,16 +72,11 @@ public final class PlanJson {
     Optional<List<Integer>> counts =
         counts(floors.list("counts")).filter(all -> !all.isEmpty() && all.size() <= MAX_FLOORS);
     try {
-      return counts.flatMap(
-          all ->
-              stepSeconds(floors)
-                  .map(
-                      step ->
-                          new Floors(
-                              Instant.parse(floors.text("start")),
-                              step,
-                              all,
-                              floors.is("without_load"))));
+      return counts.flatMap(all ->
+          stepSeconds(floors)
+              .map(step ->
+                  new Floors(
+                      Instant.parse(floors.text("start")), step, all, floors.is("without_load"))));
     } catch (DateTimeParseException e) {
       return Optional.empty();
     }

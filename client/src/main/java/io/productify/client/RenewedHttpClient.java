@@ -113,12 +113,11 @@ public final class RenewedHttpClient implements Supplier<HttpClient> {
             .executor(executor);
     context.ifPresent(builder::sslContext);
     tls.serverName()
-        .ifPresent(
-            name -> {
-              SSLParameters named = new SSLParameters();
-              named.setServerNames(List.of(new SNIHostName(name)));
-              builder.sslParameters(named);
-            });
+        .ifPresent(name -> {
+          SSLParameters named = new SSLParameters();
+          named.setServerNames(List.of(new SNIHostName(name)));
+          builder.sslParameters(named);
+        });
     return builder.build();
   }
 }

@@ -28,11 +28,10 @@ class OptimizerClientTest {
   }
 
   private OptimizerClient answering(Json answer) {
-    return new OptimizerClient(
-        (path, application, body) -> {
-          calls.add(path + " " + application);
-          return answer;
-        });
+    return new OptimizerClient((path, application, body) -> {
+      calls.add(path + " " + application);
+      return answer;
+    });
   }
 
   private Plan plan(Json answer) {

@@ -65,12 +65,11 @@ public record Follower(
                 platform
                     .orders()
                     .filter(timing -> !timing.startupGrace().isZero())
-                    .map(
-                        timing ->
-                            state
-                                .orders()
-                                .map(old -> old.observe(workload.current(), timing, restores, now))
-                                .orElseGet(() -> Orders.first(workload.current(), now))));
+                    .map(timing ->
+                        state
+                            .orders()
+                            .map(old -> old.observe(workload.current(), timing, restores, now))
+                            .orElseGet(() -> Orders.first(workload.current(), now))));
     boolean news =
         (next.orderRefused() && !state.orderRefused())
             || (resetFrom(next, workload).isPresent() && resetFrom(state, workload).isEmpty());

@@ -149,14 +149,13 @@ public record Surplus(List<Account> accounts) {
         next,
         new Account(MINIMUM, look.ownMinimum, look.need.replicas, hours * look.byMinimum(), since));
     look.decisive()
-        .map(
-            metric ->
-                new Account(
-                    metric.setting(),
-                    metric.target,
-                    look.freeing(metric),
-                    hours * look.byTarget(),
-                    since))
+        .map(metric ->
+            new Account(
+                metric.setting(),
+                metric.target,
+                look.freeing(metric),
+                hours * look.byTarget(),
+                since))
         .ifPresent(account -> book(next, account));
     return new Surplus(List.copyOf(next.values()));
   }

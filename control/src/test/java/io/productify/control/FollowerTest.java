@@ -30,26 +30,24 @@ class FollowerTest {
     return Stream.of(
             Files.readString(Path.of("src/test/resources/follower-cases.txt")).split("\n= "))
         .skip(1)
-        .map(
-            text ->
-                text.lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .map(line -> Stream.of(line.split("\\|", -1)).map(String::strip).toList())
-                    .toList())
+        .map(text ->
+            text.lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> Stream.of(line.split("\\|", -1)).map(String::strip).toList())
+                .toList())
         .flatMap(FollowerTest::onEachPlatform);
   }
 
   private static Stream<DynamicTest> onEachPlatform(List<List<String>> rows) {
     List<String> head = rows.get(0);
     return words(head.get(1).replace("all", "nomad swarm kubernetes")).stream()
-        .map(
-            platform ->
-                dynamicTest(
-                    head.get(0) + " on " + platform,
-                    () -> {
-                      Loop loop = new Loop(platform, head.get(0), words(head.get(2)));
-                      rows.subList(1, rows.size()).forEach(loop::play);
-                    }));
+        .map(platform ->
+            dynamicTest(
+                head.get(0) + " on " + platform,
+                () -> {
+                  Loop loop = new Loop(platform, head.get(0), words(head.get(2)));
+                  rows.subList(1, rows.size()).forEach(loop::play);
+                }));
   }
 
   private static List<String> words(String text) {

@@ -100,12 +100,11 @@ final class PredictiveStrategy {
     Moment begun = states.now();
     boolean known = status.isDone();
     return (known ? status : within(deadline.dividedBy(NOMADS_PART), status, Optional.empty()))
-        .thenCompose(
-            group ->
-                follow(
-                    new Question(identity, config, evaluation, group),
-                    now.optimizer(),
-                    known ? deadline : deadline.minus(states.now().since(begun.nanos()))));
+        .thenCompose(group ->
+            follow(
+                new Question(identity, config, evaluation, group),
+                now.optimizer(),
+                known ? deadline : deadline.minus(states.now().since(begun.nanos()))));
   }
 
   private CompletableFuture<Answer> follow(
@@ -137,11 +136,10 @@ final class PredictiveStrategy {
       Duration deadline, CompletableFuture<PlanReply> reply, StrategyConfig config) {
     long before = states.newestPlanFrom(config.optimizerOrigin());
     return within(deadline, reply.copy(), LATE)
-        .thenCompose(
-            given ->
-                given.equals(LATE) && states.newestPlanFrom(config.optimizerOrigin()) > before
-                    ? waitInLine(config.planning().runDeadline(), reply, config)
-                    : CompletableFuture.completedFuture(given));
+        .thenCompose(given ->
+            given.equals(LATE) && states.newestPlanFrom(config.optimizerOrigin()) > before
+                ? waitInLine(config.planning().runDeadline(), reply, config)
+                : CompletableFuture.completedFuture(given));
   }
 
   private State observe(CheckIdentity identity, Follower follower, Workload workload, Moment now) {

@@ -26,10 +26,9 @@ record Question(
 
   Workload workload() {
     return group
-        .map(
-            known ->
-                Workload.setTo(known.desired(), known.running())
-                    .with(Condition.ROLLING_OUT, known.rollingOut()))
+        .map(known ->
+            Workload.setTo(known.desired(), known.running())
+                .with(Condition.ROLLING_OUT, known.rollingOut()))
         .orElse(Workload.running(evaluation.current()))
         .with(Condition.HAS_DEMAND, evaluation.demandPresent())
         .with(Condition.PAUSED, Boolean.FALSE.equals(config.planning().overrides().get("enabled")));
@@ -42,15 +41,14 @@ record Question(
     boolean reset = config.follower().resetFrom(state, workload()).isPresent();
     Replicas replicas =
         group
-            .map(
-                known ->
-                    new Replicas(
-                        running,
-                        Math.max(0, known.desired() - running),
-                        refused || known.unplaced(),
-                        reset,
-                        known.rollingOut(),
-                        known.blockedBy(refused)))
+            .map(known ->
+                new Replicas(
+                    running,
+                    Math.max(0, known.desired() - running),
+                    refused || known.unplaced(),
+                    reset,
+                    known.rollingOut(),
+                    known.blockedBy(refused)))
             .orElse(new Replicas(running, state.pending(running), refused, reset));
     return new OptimizeRequest(identity, config, evaluation.samples(), replicas);
   }
@@ -59,12 +57,10 @@ record Question(
   Answer forTheAgent(Answer answer) {
     int count = answer.direction() == Answer.Direction.NONE ? evaluation.current() : answer.count();
     return group
-        .map(
-            known ->
-                new Answer(count, answer.direction(), answer.reason(), answer.meta())
-                    .about(
-                        Map.of(
-                            "task_group", known.name().text(), "rolling_out", known.rollingOut())))
+        .map(known ->
+            new Answer(count, answer.direction(), answer.reason(), answer.meta())
+                .about(
+                    Map.of("task_group", known.name().text(), "rolling_out", known.rollingOut())))
         .orElse(answer);
   }
 }

@@ -101,10 +101,9 @@ class BaseServiceTest {
     assertThat(configure(service, GOOD)).isEmpty();
 
     assertThat(configure(service, Map.of()))
-        .hasValueSatisfying(
-            words ->
-                assertThat(words)
-                    .contains("2 mistakes", "optimizer_url is missing", "optimizer_token is"));
+        .hasValueSatisfying(words ->
+            assertThat(words)
+                .contains("2 mistakes", "optimizer_url is missing", "optimizer_token is"));
   }
 
   @Test

@@ -126,31 +126,29 @@ public final class SimulatedSwarm implements Docker, Time {
 
   @Override
   public synchronized void scale(Service read, int replicas) {
-    call(
-        () -> {
-          requireVersion(read.version(), service.version());
-          deploy(read.withReplicas(replicas).spec(), "");
-        });
+    call(() -> {
+      requireVersion(read.version(), service.version());
+      deploy(read.withReplicas(replicas).spec(), "");
+    });
   }
 
   @Override
   public synchronized void update(Node read, Json spec) {
-    call(
-        () -> {
-          beforeWriting.accept(read.id());
-          requireVersion(read.version(), node(read.id()).version());
-          Node written =
-              new Node(
-                  read.id(),
-                  read.version() + 1,
-                  spec,
-                  read.state(),
-                  read.joinedAt(),
-                  read.size(),
-                  read.facts(),
-                  read.plugins());
-          nodes.put(read.id(), written.withAvailability(written.availability()));
-        });
+    call(() -> {
+      beforeWriting.accept(read.id());
+      requireVersion(read.version(), node(read.id()).version());
+      Node written =
+          new Node(
+              read.id(),
+              read.version() + 1,
+              spec,
+              read.state(),
+              read.joinedAt(),
+              read.size(),
+              read.facts(),
+              read.plugins());
+      nodes.put(read.id(), written.withAvailability(written.availability()));
+    });
   }
 
   private static void requireVersion(long read, long current) {

@@ -73,14 +73,13 @@ public final class ControllerBench {
     Map<String, Long> requests =
         installation.plane.audit().stream()
             .skip(requestsBefore)
-            .map(
-                one ->
-                    (one.text("verb")
-                            + " "
-                            + one.text("objectRef/resource")
-                            + " "
-                            + one.text("objectRef/subresource"))
-                        .strip())
+            .map(one ->
+                (one.text("verb")
+                        + " "
+                        + one.text("objectRef/resource")
+                        + " "
+                        + one.text("objectRef/subresource"))
+                    .strip())
             .collect(Collectors.groupingBy(kind -> kind, TreeMap::new, Collectors.counting()));
     System.out.println("requests to the API server: " + requests);
   }

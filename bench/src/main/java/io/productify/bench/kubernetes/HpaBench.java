@@ -64,29 +64,26 @@ public final class HpaBench {
   private Days play() throws IOException, GeneralSecurityException {
     TARGET_PERCENTS.stream()
         .map(percent -> "hpa-" + percent)
-        .forEach(
-            name ->
-                samples.put(
-                    installation.deployment(name).create(LIMITS.min(), START_SECONDS),
-                    new ArrayList<>()));
+        .forEach(name ->
+            samples.put(
+                installation.deployment(name).create(LIMITS.min(), START_SECONDS),
+                new ArrayList<>()));
     samples.keySet().forEach(workload -> workload.awaitReady(LIMITS.min()));
     Days days = new Days(Instant.now(), DAYS);
     samples.keySet().forEach(workload -> installation.mesh.load(workload, days::requestsPerSecond));
     ExternalMetrics.serve(installation.plane, name -> meanRate(days, Instant.now()));
     String behavior =
         ", behavior: {scaleDown: {stabilizationWindowSeconds: " + STABILIZATION_SECONDS + "}}";
-    TARGET_PERCENTS.forEach(
-        percent ->
-            installation
-                .deployment("hpa-" + percent)
-                .addHpa(BOUNDS + behavior, Mesh.CAPACITY * percent / 100));
+    TARGET_PERCENTS.forEach(percent ->
+        installation
+            .deployment("hpa-" + percent)
+            .addHpa(BOUNDS + behavior, Mesh.CAPACITY * percent / 100));
     for (Instant due = days.begin();
         !due.isAfter(days.end());
         due = due.plusSeconds(STEP_SECONDS)) {
       LockSupport.parkNanos(Duration.between(Instant.now(), due).toNanos());
-      samples.forEach(
-          (workload, own) ->
-              own.add(new Sample(installation.mesh.totals(workload), workload.ready())));
+      samples.forEach((workload, own) ->
+          own.add(new Sample(installation.mesh.totals(workload), workload.ready())));
     }
     return days;
   }
@@ -114,10 +111,9 @@ public final class HpaBench {
         "served share and seconds of ready pods: real HPA | backtest's hpa | mean difference of the counts");
     double[] demand =
         IntStream.rangeClosed(1, step(days, days.end()))
-            .mapToDouble(
-                step ->
-                    meanRate(days, days.begin().plusSeconds((long) step * STEP_SECONDS))
-                        / Mesh.CAPACITY)
+            .mapToDouble(step ->
+                meanRate(days, days.begin().plusSeconds((long) step * STEP_SECONDS))
+                    / Mesh.CAPACITY)
             .toArray();
     Comparison comparison =
         new Comparison(demand, STEP_SECONDS, LIMITS, START_SECONDS / STEP_SECONDS);

@@ -65,15 +65,14 @@ final class JobRun {
   /** Returns a line for each change of the count. */
   String changes() {
     return orders.values().stream()
-        .map(
-            order ->
-                String.format(
-                    Locale.ROOT,
-                    "minute %4.1f  %2d to %2d  %s%n",
-                    hour.minuteOf(order.time()),
-                    order.from(),
-                    order.to(),
-                    order.reason()))
+        .map(order ->
+            String.format(
+                Locale.ROOT,
+                "minute %4.1f  %2d to %2d  %s%n",
+                hour.minuteOf(order.time()),
+                order.from(),
+                order.to(),
+                order.reason()))
         .collect(Collectors.joining());
   }
 

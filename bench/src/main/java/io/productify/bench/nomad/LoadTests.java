@@ -37,44 +37,36 @@ record LoadTests(NomadStand stand, Parts parts, Duration length) {
     jobs.keySet().forEach(stand::awaitAnswer);
     Instant begin = Instant.now();
     Map<Job, Client> clients = new HashMap<>();
-    jobs.forEach(
-        (job, server) ->
-            clients.put(
+    jobs.forEach((job, server) ->
+        clients.put(
+            job,
+            stand.client(
                 job,
-                stand.client(
-                    job,
-                    Arrivals.poisson(
-                        begin,
-                        begin.plus(length),
-                        any -> MixedRequests.PER_WORKER * server.workers()),
-                    MixedRequests.TIMEOUT,
-                    MixedRequests.queries(server, () -> MixedRequests.SLOWEST))));
+                Arrivals.poisson(
+                    begin, begin.plus(length), any -> MixedRequests.PER_WORKER * server.workers()),
+                MixedRequests.TIMEOUT,
+                MixedRequests.queries(server, () -> MixedRequests.SLOWEST))));
     Map<Server, Integer> needs = new EnumMap<>(Server.class);
-    jobs.forEach(
-        (job, server) -> {
-          Score score =
-              Score.between(
-                  Objects.requireNonNull(clients.get(job)).allAnswers(),
-                  List.of(),
-                  begin,
-                  Instant.MAX);
-          System.out.printf(
-              Locale.ROOT,
-              "load test: %s on %d replicas, %.3f %% good of %d%n",
-              server.label(),
-              job.file().count(),
-              score.goodPercent(),
-              score.sent());
-          if (score.goodPercent() >= 99.9) {
-            needs.putIfAbsent(server, job.file().count());
-          }
-        });
+    jobs.forEach((job, server) -> {
+      Score score =
+          Score.between(
+              Objects.requireNonNull(clients.get(job)).allAnswers(), List.of(), begin, Instant.MAX);
+      System.out.printf(
+          Locale.ROOT,
+          "load test: %s on %d replicas, %.3f %% good of %d%n",
+          server.label(),
+          job.file().count(),
+          score.goodPercent(),
+          score.sent());
+      if (score.goodPercent() >= 99.9) {
+        needs.putIfAbsent(server, job.file().count());
+      }
+    });
     jobs.keySet()
-        .forEach(
-            job ->
-                stand
-                    .nomad()
-                    .command("job", "stop", "-detach", "-namespace=staging", job.file().name()));
+        .forEach(job ->
+            stand
+                .nomad()
+                .command("job", "stop", "-detach", "-namespace=staging", job.file().name()));
     return needs;
   }
 }

@@ -128,10 +128,9 @@ public final class NomadBench {
     }
     List<Client> clients =
         IntStream.range(0, ARMS.size())
-            .mapToObj(
-                i ->
-                    stand.client(
-                        jobs.get(i), ARMS.get(i).morning().arrivals(first, begin), Morning.TIMEOUT))
+            .mapToObj(i ->
+                stand.client(
+                    jobs.get(i), ARMS.get(i).morning().arrivals(first, begin), Morning.TIMEOUT))
             .toList();
     System.out.printf(
         "%s%nfrom %s until %s%n", RealParts.line(), begin, begin.plus(Morning.LENGTH));

@@ -52,17 +52,16 @@ final class WrittenHistory {
             Math.rint(requests),
             "request_duration_seconds_sum",
             seconds)
-        .forEach(
-            (metric, amount) -> {
-              SampleWriter.Series counter =
-                  series(
-                      "traefik_router_" + metric,
-                      "method=GET,protocol=http,router=" + service + ",code=" + code);
-              double total = totals.merge(counter, amount, Double::sum);
-              if (total > 0) {
-                counter.add(at, total);
-              }
-            });
+        .forEach((metric, amount) -> {
+          SampleWriter.Series counter =
+              series(
+                  "traefik_router_" + metric,
+                  "method=GET,protocol=http,router=" + service + ",code=" + code);
+          double total = totals.merge(counter, amount, Double::sum);
+          if (total > 0) {
+            counter.add(at, total);
+          }
+        });
   }
 
   private void replicas(long at, int count) {

@@ -57,21 +57,17 @@ public final class LargeQueues {
       String labels =
           "queue_name=%s,hostname=w%d,name=task%d"
               .formatted(name, number % WORKERS, number / WORKERS);
-      counters.forEach(
-          kind ->
-              series.add(
-                  new Line(
-                      "celery_task_%s_total".formatted(kind),
-                      labels,
-                      kind.startsWith("s") ? 0.2 : 0)));
+      counters.forEach(kind ->
+          series.add(
+              new Line(
+                  "celery_task_%s_total".formatted(kind), labels, kind.startsWith("s") ? 0.2 : 0)));
     }
     return new Queue(
         "celery:" + name,
         series,
         counters.stream()
-            .map(
-                kind ->
-                    "sum(rate(celery_task_%s_total{queue_name=\"%s\"}[1m]))".formatted(kind, name))
+            .map(kind ->
+                "sum(rate(celery_task_%s_total{queue_name=\"%s\"}[1m]))".formatted(kind, name))
             .collect(Collectors.joining(" + ")));
   }
 

@@ -69,46 +69,42 @@ public final class ReportBench {
     double peak = 100 + 50 * (number % 10);
     double[] rates =
         Arrays.stream(times)
-            .mapToDouble(
-                at ->
-                    peak
-                        * (0.6 + 0.4 * Math.sin(2 * Math.PI * (double) at / DAY_SECONDS + number))
-                        * (1 + 0.03 * random.nextGaussian()))
+            .mapToDouble(at ->
+                peak
+                    * (0.6 + 0.4 * Math.sin(2 * Math.PI * (double) at / DAY_SECONDS + number))
+                    * (1 + 0.03 * random.nextGaussian()))
             .toArray();
     Map.of(200, 0.9398, 302, 0.04, 404, 0.02, 500, 0.0002)
-        .forEach(
-            (code, share) ->
-                Map.of(
-                        "requests_total",
-                        1.0,
-                        "request_duration_seconds_count",
-                        1.0,
-                        "request_duration_seconds_sum",
-                        code == 404 ? 0.002 : 0.1)
-                    .forEach(
-                        (metric, unit) -> {
-                          SampleWriter.Series counter =
-                              writer.series(
-                                  "traefik_router_" + metric,
-                                  "job=traefik,instance=proxy,service=team-%d-app%d-80@kubernetes,code=%d"
-                                      .formatted(number / 10, number, code));
-                          double requests = 0;
-                          for (int i = 0; i < times.length; i++) {
-                            requests += share * rates[i] * SCRAPE_SECONDS;
-                            counter.add(times[i], unit * Math.floor(requests));
-                          }
-                        }));
+        .forEach((code, share) ->
+            Map.of(
+                    "requests_total",
+                    1.0,
+                    "request_duration_seconds_count",
+                    1.0,
+                    "request_duration_seconds_sum",
+                    code == 404 ? 0.002 : 0.1)
+                .forEach((metric, unit) -> {
+                  SampleWriter.Series counter =
+                      writer.series(
+                          "traefik_router_" + metric,
+                          "job=traefik,instance=proxy,service=team-%d-app%d-80@kubernetes,code=%d"
+                              .formatted(number / 10, number, code));
+                  double requests = 0;
+                  for (int i = 0; i < times.length; i++) {
+                    requests += share * rates[i] * SCRAPE_SECONDS;
+                    counter.add(times[i], unit * Math.floor(requests));
+                  }
+                }));
     Map.of("spec_replicas", 1, "status_replicas_available", 2)
-        .forEach(
-            (metric, lag) -> {
-              SampleWriter.Series gauge =
-                  writer.series(
-                      "kube_deployment_" + metric,
-                      "namespace=team-%d,deployment=app%d".formatted(number / 10, number));
-              for (int i = lag; i < times.length; i++) {
-                gauge.add(times[i], Math.ceil((number % 2 == 0 ? peak : rates[i - lag]) / 20));
-              }
-            });
+        .forEach((metric, lag) -> {
+          SampleWriter.Series gauge =
+              writer.series(
+                  "kube_deployment_" + metric,
+                  "namespace=team-%d,deployment=app%d".formatted(number / 10, number));
+          for (int i = lag; i < times.length; i++) {
+            gauge.add(times[i], Math.ceil((number % 2 == 0 ? peak : rates[i - lag]) / 20));
+          }
+        });
   }
 
   private static void measure(Path folder, WrittenFleet store, List<String> command)

@@ -96,32 +96,30 @@ final class StoreGuest {
         HTTP.sendAsync(
                 request.timeout(Duration.ofSeconds(5)).build(),
                 HttpResponse.BodyHandlers.ofString())
-            .whenComplete(
-                (response, failure) -> {
-                  boolean answered =
-                      failure == null
-                          && (optimizer.isEmpty()
-                              ? response.statusCode() == 200
-                              : Throughput.isPlan(response));
-                  count(Figure.WITHOUT_A_PLAN, !answered);
-                  count(Figure.FAILED, failure != null || response.statusCode() != 200);
-                  if (answered) {
-                    Matcher first = FIRST_COUNT.matcher(response.body());
-                    count(
-                        Figure.CHANGES,
-                        first.find() && service.order(Integer.parseInt(first.group(1))));
-                    count(Figure.WITHOUT_A_FIT, response.body().contains("not fitted yet"));
-                  }
-                });
+            .whenComplete((response, failure) -> {
+              boolean answered =
+                  failure == null
+                      && (optimizer.isEmpty()
+                          ? response.statusCode() == 200
+                          : Throughput.isPlan(response));
+              count(Figure.WITHOUT_A_PLAN, !answered);
+              count(Figure.FAILED, failure != null || response.statusCode() != 200);
+              if (answered) {
+                Matcher first = FIRST_COUNT.matcher(response.body());
+                count(
+                    Figure.CHANGES,
+                    first.find() && service.order(Integer.parseInt(first.group(1))));
+                count(Figure.WITHOUT_A_FIT, response.body().contains("not fitted yet"));
+              }
+            });
   }
 
   /** Kills the optimizer, and starts it again with its store. */
   void restart() {
-    optimizer.ifPresent(
-        running -> {
-          running.kill();
-          running.restart();
-        });
+    optimizer.ifPresent(running -> {
+      running.kill();
+      running.restart();
+    });
   }
 
   private void count(Figure figure, boolean happened) {

@@ -94,13 +94,11 @@ public final class StoreLoad {
     System.out.println();
     print(before, before + minutes);
     sums.keySet()
-        .forEach(
-            guest ->
-                guest
-                    .peakMebibytes()
-                    .ifPresent(
-                        peak ->
-                            Bench.print("peak resident memory of " + guest.name, peak + " MiB")));
+        .forEach(guest ->
+            guest
+                .peakMebibytes()
+                .ifPresent(
+                    peak -> Bench.print("peak resident memory of " + guest.name, peak + " MiB")));
   }
 
   /** Sends each request at its time, whether or not the ones before are answered. */
@@ -124,24 +122,23 @@ public final class StoreLoad {
 
   private void print(int from, int until) {
     double requests = (double) (until - from) * ROUNDS_PER_MINUTE * applications;
-    sums.forEach(
-        (guest, minutes) -> {
-          ToLongFunction<Figure> grown =
-              figure ->
-                  minutes.get(until).getOrDefault(figure, 0L)
-                      - minutes.get(from).getOrDefault(figure, 0L);
-          System.out.printf(
-              Locale.ROOT,
-              "%-8s %-14s %7.2f %10.2f %8.2f %15d %7d %14d %8d%n",
-              from + " to " + until,
-              guest.name,
-              grown.applyAsLong(Figure.STORE_MILLIS) / requests,
-              grown.applyAsLong(Figure.OPTIMIZER_MILLIS) / requests,
-              grown.applyAsLong(Figure.COMPILER_MILLIS) / requests,
-              grown.applyAsLong(Figure.WITHOUT_A_PLAN),
-              grown.applyAsLong(Figure.FAILED),
-              grown.applyAsLong(Figure.WITHOUT_A_FIT),
-              grown.applyAsLong(Figure.CHANGES));
-        });
+    sums.forEach((guest, minutes) -> {
+      ToLongFunction<Figure> grown =
+          figure ->
+              minutes.get(until).getOrDefault(figure, 0L)
+                  - minutes.get(from).getOrDefault(figure, 0L);
+      System.out.printf(
+          Locale.ROOT,
+          "%-8s %-14s %7.2f %10.2f %8.2f %15d %7d %14d %8d%n",
+          from + " to " + until,
+          guest.name,
+          grown.applyAsLong(Figure.STORE_MILLIS) / requests,
+          grown.applyAsLong(Figure.OPTIMIZER_MILLIS) / requests,
+          grown.applyAsLong(Figure.COMPILER_MILLIS) / requests,
+          grown.applyAsLong(Figure.WITHOUT_A_PLAN),
+          grown.applyAsLong(Figure.FAILED),
+          grown.applyAsLong(Figure.WITHOUT_A_FIT),
+          grown.applyAsLong(Figure.CHANGES));
+    });
   }
 }

@@ -31,13 +31,12 @@ record Throughput(int requests, double seconds) {
       room.acquire();
       answers[i] =
           http.sendAsync(request.apply(i), HttpResponse.BodyHandlers.ofString())
-              .whenComplete(
-                  (response, failure) -> {
-                    room.release();
-                    if (failure != null || !isPlan(response)) {
-                      failed.incrementAndGet();
-                    }
-                  });
+              .whenComplete((response, failure) -> {
+                room.release();
+                if (failure != null || !isPlan(response)) {
+                  failed.incrementAndGet();
+                }
+              });
     }
     CompletableFuture.allOf(answers).join();
     if (failed.get() > 0) {

@@ -77,13 +77,12 @@ final class Timings {
     for (int i = 0; i < rounds; i++) {
       int round = i;
       calls.add(
-          pool.submit(
-              () -> {
-                long start = System.nanoTime();
-                work.run(round);
-                millis[round] = (System.nanoTime() - start) / NANOS_PER_MILLI;
-                return null;
-              }));
+          pool.submit(() -> {
+            long start = System.nanoTime();
+            work.run(round);
+            millis[round] = (System.nanoTime() - start) / NANOS_PER_MILLI;
+            return null;
+          }));
     }
     for (Future<?> call : calls) {
       call.get();

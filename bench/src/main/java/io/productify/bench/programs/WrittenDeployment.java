@@ -119,29 +119,28 @@ record WrittenDeployment(int number, int pods) {
           any -> condition.equals("true") ? 1 : 0);
     }
     Map.of("server", 1.0, "proxy", 0.1)
-        .forEach(
-            (container, cores) -> {
-              String run =
-                  "%1$s/%2$s%3$s,container=%2$s,image=%2$s:1,name=%2$s%3$s"
-                      .formatted(kubelet, container, uid);
-              String own = state + ",container=" + container;
-              pod.add(
-                  "container_cpu_usage_seconds_total",
-                  run + ",cpu=total",
-                  requests -> 0.02 * cores * requests);
-              pod.add("container_memory_working_set_bytes", run, any -> 3e8 * cores);
-              pod.add("kube_pod_container_status_restarts_total", own, any -> 0);
-              for (String size : List.of("requests", "limits")) {
-                pod.add(
-                    "kube_pod_container_resource_" + size,
-                    own + ",resource=cpu,unit=core",
-                    any -> cores);
-                pod.add(
-                    "kube_pod_container_resource_" + size,
-                    own + ",resource=memory,unit=byte",
-                    any -> 1e9 * cores);
-              }
-            });
+        .forEach((container, cores) -> {
+          String run =
+              "%1$s/%2$s%3$s,container=%2$s,image=%2$s:1,name=%2$s%3$s"
+                  .formatted(kubelet, container, uid);
+          String own = state + ",container=" + container;
+          pod.add(
+              "container_cpu_usage_seconds_total",
+              run + ",cpu=total",
+              requests -> 0.02 * cores * requests);
+          pod.add("container_memory_working_set_bytes", run, any -> 3e8 * cores);
+          pod.add("kube_pod_container_status_restarts_total", own, any -> 0);
+          for (String size : List.of("requests", "limits")) {
+            pod.add(
+                "kube_pod_container_resource_" + size,
+                own + ",resource=cpu,unit=core",
+                any -> cores);
+            pod.add(
+                "kube_pod_container_resource_" + size,
+                own + ",resource=memory,unit=byte",
+                any -> 1e9 * cores);
+          }
+        });
     for (int route = 0; route < ROUTES; route++) {
       String labels =
           "job=%1$s,service=%1$s,application=%1$s,container=server,instance=%2$s:8080,method=GET,exception=none,uri=/route/%3$d,"
@@ -151,17 +150,16 @@ record WrittenDeployment(int number, int pods) {
               0.9999 / ROUTES,
               "status=500,outcome=SERVER_ERROR",
               0.0001 / ROUTES)
-          .forEach(
-              (status, share) -> {
-                pod.add(
-                    "http_server_requests_seconds_count",
-                    labels + status,
-                    requests -> Math.floor(share * requests));
-                pod.add(
-                    "http_server_requests_seconds_sum",
-                    labels + status,
-                    requests -> RESPONSE_SECONDS * Math.floor(share * requests));
-              });
+          .forEach((status, share) -> {
+            pod.add(
+                "http_server_requests_seconds_count",
+                labels + status,
+                requests -> Math.floor(share * requests));
+            pod.add(
+                "http_server_requests_seconds_sum",
+                labels + status,
+                requests -> RESPONSE_SECONDS * Math.floor(share * requests));
+          });
     }
   }
 

@@ -97,11 +97,11 @@ final class WrittenService {
 
   String request() {
     return """
-        {"check": {"name": "load", "source": "prometheus", "load": "traefik:%1$s@nomad",
-                   "namespace": "default", "job": "%1$s", "group": "web"},
-         "current_replicas": %2$d, "min_replicas": 2, "max_replicas": 100,
-         "plan_interval_seconds": 15, "overrides": {"service_level": 99.9}}
-        """
+    {"check": {"name": "load", "source": "prometheus", "load": "traefik:%1$s@nomad",
+               "namespace": "default", "job": "%1$s", "group": "web"},
+     "current_replicas": %2$d, "min_replicas": 2, "max_replicas": 100,
+     "plan_interval_seconds": 15, "overrides": {"service_level": 99.9}}
+    """
         .formatted(name(), running());
   }
 

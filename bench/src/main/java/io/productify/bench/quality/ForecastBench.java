@@ -134,11 +134,10 @@ public final class ForecastBench {
       rows.stream()
           .map(row -> row.split(",", -1))
           .filter(cells -> cells[0].equals(trace.trace().name()))
-          .forEach(
-              cells ->
-                  line(
-                      "| %-16s | %s |  %s |",
-                      cells[0], beside(trace, 1, cells[1]), beside(trace, 2, cells[2])));
+          .forEach(cells ->
+              line(
+                  "| %-16s | %s |  %s |",
+                  cells[0], beside(trace, 1, cells[1]), beside(trace, 2, cells[2])));
     }
   }
 

@@ -62,21 +62,19 @@ public final class SwarmBench {
             "pfy_total_requests", 1.0,
             "pfy_response_time_seconds_count", 1.0,
             "pfy_response_time_seconds_sum", 0.02)
-        .forEach(
-            (metric, perRequest) -> {
-              for (int service = 0; service < SERVICES; service++) {
-                Random noise = new Random(service);
-                double requests = 0;
-                for (long second = now - 5 * 3600; second < now + 3600; second += STEP_SECONDS) {
-                  requests +=
-                      STEP_SECONDS
-                          * (5 + 2 * Math.sin(second / 900.0 + service) + noise.nextDouble());
-                  lines.append(
-                      "%s{app=\"service%d\"} %s %d\n"
-                          .formatted(metric, service, requests * perRequest, second));
-                }
-              }
-            });
+        .forEach((metric, perRequest) -> {
+          for (int service = 0; service < SERVICES; service++) {
+            Random noise = new Random(service);
+            double requests = 0;
+            for (long second = now - 5 * 3600; second < now + 3600; second += STEP_SECONDS) {
+              requests +=
+                  STEP_SECONDS * (5 + 2 * Math.sin(second / 900.0 + service) + noise.nextDouble());
+              lines.append(
+                  "%s{app=\"service%d\"} %s %d\n"
+                      .formatted(metric, service, requests * perRequest, second));
+            }
+          }
+        });
     return lines + "# EOF\n";
   }
 

@@ -246,10 +246,8 @@ public final class ControlPlane {
    */
   List<Integer> scales(Workload workload) {
     return audit().stream()
-        .filter(
-            request ->
-                request.text("verb").equals("patch")
-                    && request.number("responseStatus/code") == 200)
+        .filter(request ->
+            request.text("verb").equals("patch") && request.number("responseStatus/code") == 200)
         .filter(request -> request.text("requestURI").startsWith(workload.path() + "/scale"))
         .map(request -> (int) request.number("requestObject/spec/replicas"))
         .toList();

@@ -110,38 +110,36 @@ public final class Mesh implements AutoCloseable {
 
   private synchronized void advance() {
     Instant now = Instant.now();
-    traffic.replaceAll(
-        (workload, old) -> {
-          Json status = status(workload);
-          double seconds = Math.max(0, Duration.between(old.until(), now).toNanos() / 1e9);
-          double rate = old.rate().applyAsDouble(now);
-          double excess = Math.max(0, rate - CAPACITY * status.number("readyReplicas"));
-          Totals sum = old.totals();
-          return new Traffic(
-              old.rate(),
-              now,
-              new Totals(
-                  sum.requests() + rate * seconds,
-                  sum.failed() + excess * seconds,
-                  sum.podSeconds() + status.number("replicas") * seconds));
-        });
+    traffic.replaceAll((workload, old) -> {
+      Json status = status(workload);
+      double seconds = Math.max(0, Duration.between(old.until(), now).toNanos() / 1e9);
+      double rate = old.rate().applyAsDouble(now);
+      double excess = Math.max(0, rate - CAPACITY * status.number("readyReplicas"));
+      Totals sum = old.totals();
+      return new Traffic(
+          old.rate(),
+          now,
+          new Totals(
+              sum.requests() + rate * seconds,
+              sum.failed() + excess * seconds,
+              sum.podSeconds() + status.number("replicas") * seconds));
+    });
   }
 
   private void answer(HttpExchange exchange) throws IOException {
     advance();
     StringBuilder text = new StringBuilder();
-    traffic.forEach(
-        (workload, one) -> {
-          Totals sum = one.totals();
-          text.append(
-              SERIES.formatted(
-                  workload.name(),
-                  workload.namespace(),
-                  200,
-                  (long) (sum.requests() - sum.failed() + 0.5)));
-          text.append(
-              SERIES.formatted(workload.name(), workload.namespace(), 503, (long) sum.failed()));
-        });
+    traffic.forEach((workload, one) -> {
+      Totals sum = one.totals();
+      text.append(
+          SERIES.formatted(
+              workload.name(),
+              workload.namespace(),
+              200,
+              (long) (sum.requests() - sum.failed() + 0.5)));
+      text.append(
+          SERIES.formatted(workload.name(), workload.namespace(), 503, (long) sum.failed()));
+    });
     try (exchange) {
       byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");

@@ -184,13 +184,10 @@ public final class RealPods {
 
   private List<Json> planningAfter(Instant time) {
     return optimizers().stream()
-        .filter(
-            pod ->
-                ask(pod, "/applications?q=shop").list("applications").stream()
-                    .map(
-                        one ->
-                            ask(pod, "/applications/default/" + one.text("app")).text("planned_at"))
-                    .anyMatch(at -> !at.isEmpty() && Instant.parse(at).isAfter(time)))
+        .filter(pod ->
+            ask(pod, "/applications?q=shop").list("applications").stream()
+                .map(one -> ask(pod, "/applications/default/" + one.text("app")).text("planned_at"))
+                .anyMatch(at -> !at.isEmpty() && Instant.parse(at).isAfter(time)))
         .toList();
   }
 

@@ -24,18 +24,18 @@ public final class RealReplicas {
    */
   private static final String SERVER =
       """
-    {'name':'server','image':'localhost/productify/service:test',
-     'args':['-listen=:8000','-workers=4','-queue=20','-cpu=10ms','-busy=20s','-warm-up=20s'],
-     'resources':{'requests':{'cpu':'100m','memory':'32Mi'},'limits':{'cpu':'100m'}},
-     'readinessProbe':{'tcpSocket':{'port':8000},'periodSeconds':2},
-     'lifecycle':{'preStop':{'sleep':{'seconds':240}}}}
-    """;
+      {'name':'server','image':'localhost/productify/service:test',
+       'args':['-listen=:8000','-workers=4','-queue=20','-cpu=10ms','-busy=20s','-warm-up=20s'],
+       'resources':{'requests':{'cpu':'100m','memory':'32Mi'},'limits':{'cpu':'100m'}},
+       'readinessProbe':{'tcpSocket':{'port':8000},'periodSeconds':2},
+       'lifecycle':{'preStop':{'sleep':{'seconds':240}}}}
+      """;
 
   private static final String SIDECAR =
       """
-    {'name':'proxy','image':'localhost/productify/service:test',
-     'resources':{'requests':{'cpu':'50m'},'limits':{'cpu':'50m'}}}
-    """;
+      {'name':'proxy','image':'localhost/productify/service:test',
+       'resources':{'requests':{'cpu':'50m'},'limits':{'cpu':'50m'}}}
+      """;
 
   private static final double RATE = 16;
 

@@ -122,9 +122,8 @@ final class Shoppers implements AutoCloseable {
                 one -> Duration.between(begin, one.due()).toSeconds() / 10 * 10,
                 TreeMap::new,
                 Collectors.groupingBy(Answer::status, Collectors.counting())))
-        .forEach(
-            (second, statuses) ->
-                System.out.println("  from " + second + " s, by status: " + statuses));
+        .forEach((second, statuses) ->
+            System.out.println("  from " + second + " s, by status: " + statuses));
     expect(failed <= allowedShare * answers.size(), name + ": the requests are served");
     return counts;
   }

@@ -157,23 +157,21 @@ public final class Cluster implements AutoCloseable {
   }
 
   ObjectNode scaleStatus(String job) {
-    return locked(
-        () -> {
-          ObjectNode status = JsonNodeFactory.instance.objectNode();
-          status.put("JobID", job).put("Namespace", "default").put("JobStopped", false);
-          status.put("JobCreateIndex", 1).put("JobModifyIndex", index);
-          ObjectNode taskGroups = status.putObject("TaskGroups");
-          groups.forEach(
-              (id, group) -> {
-                if (id.job().equals(job)) {
-                  taskGroups.set(id.group(), group.status());
-                }
-              });
-          if (taskGroups.isEmpty()) {
-            throw new RefusedException(NOT_FOUND, "job not found");
-          }
-          return status;
-        });
+    return locked(() -> {
+      ObjectNode status = JsonNodeFactory.instance.objectNode();
+      status.put("JobID", job).put("Namespace", "default").put("JobStopped", false);
+      status.put("JobCreateIndex", 1).put("JobModifyIndex", index);
+      ObjectNode taskGroups = status.putObject("TaskGroups");
+      groups.forEach((id, group) -> {
+        if (id.job().equals(job)) {
+          taskGroups.set(id.group(), group.status());
+        }
+      });
+      if (taskGroups.isEmpty()) {
+        throw new RefusedException(NOT_FOUND, "job not found");
+      }
+      return status;
+    });
   }
 
   List<ObjectNode> nodes() {
@@ -182,19 +180,18 @@ public final class Cluster implements AutoCloseable {
 
   /** Accepts or refuses a scale request as Nomad does. */
   ObjectNode scale(ScaleRequest request) {
-    return locked(
-        () -> {
-          GroupId id = request.target();
-          TaskGroup group = group(id);
-          request.refuseIllegal(group.limits());
-          changed(id.job());
-          calls.add(request.accepted(group.desired()));
-          group.record(request.event(group.desired(), index));
-          request.count().ifPresent(count -> order(id, count));
-          ObjectNode answer = JsonNodeFactory.instance.objectNode();
-          answer.put("EvalID", "eval-" + index).put("EvalCreateIndex", index);
-          return answer.put("JobModifyIndex", index).put("Warnings", "");
-        });
+    return locked(() -> {
+      GroupId id = request.target();
+      TaskGroup group = group(id);
+      request.refuseIllegal(group.limits());
+      changed(id.job());
+      calls.add(request.accepted(group.desired()));
+      group.record(request.event(group.desired(), index));
+      request.count().ifPresent(count -> order(id, count));
+      ObjectNode answer = JsonNodeFactory.instance.objectNode();
+      answer.put("EvalID", "eval-" + index).put("EvalCreateIndex", index);
+      return answer.put("JobModifyIndex", index).put("Warnings", "");
+    });
   }
 
   private void order(GroupId id, long count) {
@@ -204,16 +201,15 @@ public final class Cluster implements AutoCloseable {
 
   private void settle(GroupId id, long count) {
     boolean still =
-        locked(
-            () -> {
-              // A later order has replaced this one: its own start is on the way.
-              if (closed || group(id).desired() != count) {
-                return false;
-              }
-              group(id).run(count);
-              changed(id.job());
-              return true;
-            });
+        locked(() -> {
+          // A later order has replaced this one: its own start is on the way.
+          if (closed || group(id).desired() != count) {
+            return false;
+          }
+          group(id).run(count);
+          changed(id.job());
+          return true;
+        });
     if (still) {
       tellRunning(id, count);
     }
@@ -225,13 +221,11 @@ public final class Cluster implements AutoCloseable {
 
   private TaskGroup group(GroupId id) {
     return Optional.ofNullable(groups.get(id))
-        .orElseThrow(
-            () ->
-                groups.keySet().stream().anyMatch(known -> known.job().equals(id.job()))
-                    ? new RefusedException(
-                        BAD_REQUEST,
-                        "task group \"%s\" does not exist in job".formatted(id.group()))
-                    : new RefusedException(NOT_FOUND, "job not found"));
+        .orElseThrow(() ->
+            groups.keySet().stream().anyMatch(known -> known.job().equals(id.job()))
+                ? new RefusedException(
+                    BAD_REQUEST, "task group \"%s\" does not exist in job".formatted(id.group()))
+                : new RefusedException(NOT_FOUND, "job not found"));
   }
 
   private void change(String subject, Runnable change) {

@@ -139,12 +139,10 @@ public final class AutoscalerAgent {
             Await.LIMIT,
             line -> EvaluationLine.parse(line).filter(ofGroup.and(wanted)).isPresent())
         .flatMap(EvaluationLine::parse)
-        .orElseThrow(
-            () ->
-                new NotInTimeException(
-                    "the agent made no such evaluation of %s within %d s; the last ones were %s"
-                        .formatted(
-                            group, Await.LIMIT.toSeconds(), lastOf(evaluations(group, mark)))));
+        .orElseThrow(() ->
+            new NotInTimeException(
+                "the agent made no such evaluation of %s within %d s; the last ones were %s"
+                    .formatted(group, Await.LIMIT.toSeconds(), lastOf(evaluations(group, mark)))));
   }
 
   /**

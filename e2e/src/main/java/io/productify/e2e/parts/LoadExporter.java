@@ -118,14 +118,13 @@ public final class LoadExporter implements AutoCloseable {
   private synchronized byte[] text() {
     StringBuilder text = new StringBuilder();
     long now = System.currentTimeMillis();
-    series.forEach(
-        (name, value) ->
-            text.append(
-                name
-                    + " "
-                    + value.applyAsDouble(now)
-                    + (name.startsWith("pfy_") ? " " + now : "")
-                    + "\n"));
+    series.forEach((name, value) ->
+        text.append(
+            name
+                + " "
+                + value.applyAsDouble(now)
+                + (name.startsWith("pfy_") ? " " + now : "")
+                + "\n"));
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
@@ -133,12 +132,11 @@ public final class LoadExporter implements AutoCloseable {
   public synchronized String future(Duration length) {
     StringBuilder text = new StringBuilder();
     long first = System.currentTimeMillis() / 1000 + 1;
-    series.forEach(
-        (name, value) -> {
-          for (long second = first; second < first + length.toSeconds(); second++) {
-            text.append(name + " " + value.applyAsDouble(1000 * second) + " " + second + "\n");
-          }
-        });
+    series.forEach((name, value) -> {
+      for (long second = first; second < first + length.toSeconds(); second++) {
+        text.append(name + " " + value.applyAsDouble(1000 * second) + " " + second + "\n");
+      }
+    });
     return text + "# EOF\n";
   }
 

@@ -86,14 +86,13 @@ public final class SampleWriter {
     Stream.of(("__name__=" + metric + "," + labels).split(",", -1))
         .map(label -> label.split("=", 2))
         .sorted(Comparator.comparing(label -> label[0]))
-        .forEach(
-            label ->
-                all.addLengthDelimited(
-                    UnknownFieldSet.newBuilder()
-                        .mergeLengthDelimitedField(1, ByteString.copyFromUtf8(label[0]))
-                        .mergeLengthDelimitedField(2, ByteString.copyFromUtf8(label[1]))
-                        .build()
-                        .toByteString()));
+        .forEach(label ->
+            all.addLengthDelimited(
+                UnknownFieldSet.newBuilder()
+                    .mergeLengthDelimitedField(1, ByteString.copyFromUtf8(label[0]))
+                    .mergeLengthDelimitedField(2, ByteString.copyFromUtf8(label[1]))
+                    .build()
+                    .toByteString()));
     return new Series(all.build().toByteString(1).toByteArray());
   }
 

@@ -136,15 +136,14 @@ public final class ChildProcess implements AutoCloseable {
   public String awaitLine(int mark, String pattern) {
     Predicate<String> wanted = Pattern.compile(pattern).asPredicate();
     return log.await(mark, Await.LIMIT, wanted)
-        .orElseThrow(
-            () ->
-                failure(
-                    "wrote no line like '%s' %s"
-                        .formatted(
-                            pattern,
-                            process.isAlive()
-                                ? "within " + Await.LIMIT.toSeconds() + " s"
-                                : "before it ended")));
+        .orElseThrow(() ->
+            failure(
+                "wrote no line like '%s' %s"
+                    .formatted(
+                        pattern,
+                        process.isAlive()
+                            ? "within " + Await.LIMIT.toSeconds() + " s"
+                            : "before it ended")));
   }
 
   /** Waits until the condition holds; fails at once when the process ends before it does. */

@@ -117,29 +117,27 @@ final class Journal {
     out.printf(
         "%n%s%n%n| fault | times | slowest recovery | evaluations without a plan during it | after it |%n|---|--:|--:|--:|--:|%n",
         run);
-    faults.forEach(
-        (fault, times) ->
-            out.printf(
-                Locale.ROOT,
-                "| %s | %d | %.1f s | %d | %d |%n",
-                fault,
-                times,
-                slowest.getOrDefault(fault, Double.NaN),
-                withoutPlanDuring.getOrDefault(fault, 0L),
-                withoutPlanAfter.getOrDefault(fault, 0L)));
+    faults.forEach((fault, times) ->
+        out.printf(
+            Locale.ROOT,
+            "| %s | %d | %.1f s | %d | %d |%n",
+            fault,
+            times,
+            slowest.getOrDefault(fault, Double.NaN),
+            withoutPlanDuring.getOrDefault(fault, 0L),
+            withoutPlanAfter.getOrDefault(fault, 0L)));
     out.printf("%n| reason | evaluations without a plan, with those of the start |%n|---|--:|%n");
     withoutPlanByReason.forEach((reason, count) -> out.printf("| %s | %d |%n", reason, count));
     out.printf("%n| process | resident at most |%n|---|--:|%n");
     mostMib.forEach((process, mib) -> out.printf("| %s | %d MiB |%n", process, mib));
-    failures.forEach(
-        (kind, times) ->
-            out.printf(
-                Locale.ROOT,
-                "%nFAILED %d times: %s, after %s of second %.0f",
-                times,
-                kind.what(),
-                kind.after(),
-                kind.second()));
+    failures.forEach((kind, times) ->
+        out.printf(
+            Locale.ROOT,
+            "%nFAILED %d times: %s, after %s of second %.0f",
+            times,
+            kind.what(),
+            kind.after(),
+            kind.second()));
     out.printf("%n%s%n", failures.isEmpty() ? "everything held" : "the soak test FAILED");
     out.flush();
   }

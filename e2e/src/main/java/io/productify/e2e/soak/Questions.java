@@ -189,12 +189,11 @@ final class Questions {
     try {
       Await.until("that all decisions are in the log", limit, () -> areAllLogged(missing));
     } catch (NotInTimeException e) {
-      missing.forEach(
-          (id, row) ->
-              journal.fail(
-                  "row lost",
-                  "%s: expected decision %s, answered in second %.0f, in the log; saw none"
-                      .formatted(row.app().name(), id, row.second())));
+      missing.forEach((id, row) ->
+          journal.fail(
+              "row lost",
+              "%s: expected decision %s, answered in second %.0f, in the log; saw none"
+                  .formatted(row.app().name(), id, row.second())));
     }
   }
 

@@ -83,11 +83,10 @@ final class Watch {
   /** The counters of a plugin that was killed are missing, and then begin anew. */
   void lookAtFallbacks() {
     Map<String, Long> counted = stand.fallbacks();
-    counted.forEach(
-        (reason, count) -> {
-          long before = fallbacks.getOrDefault(reason, 0L);
-          journal.withoutPlan(reason, count < before ? count : count - before);
-        });
+    counted.forEach((reason, count) -> {
+      long before = fallbacks.getOrDefault(reason, 0L);
+      journal.withoutPlan(reason, count < before ? count : count - before);
+    });
     fallbacks = counted;
   }
 

@@ -60,13 +60,12 @@ final class Workload implements AutoCloseable {
   Workload(int count, Random random, Cluster cluster) {
     this.applications =
         IntStream.range(0, count)
-            .mapToObj(
-                i ->
-                    new Application(
-                        String.format(Locale.ROOT, "app%03d", i),
-                        150 + 650 * random.nextDouble(),
-                        900 + 900 * random.nextDouble(),
-                        2 * Math.PI * random.nextDouble()))
+            .mapToObj(i ->
+                new Application(
+                    String.format(Locale.ROOT, "app%03d", i),
+                    150 + 650 * random.nextDouble(),
+                    900 + 900 * random.nextDouble(),
+                    2 * Math.PI * random.nextDouble()))
             .toList();
     this.cluster = cluster;
     server = LocalServer.open();

@@ -74,11 +74,10 @@ public final class Client implements AutoCloseable {
   private static CompletableFuture<Integer> lastStatus(HttpRequest request, int retries) {
     return HTTP.sendAsync(request, BodyHandlers.discarding())
         .handle((answer, failure) -> failure == null ? answer.statusCode() : 0)
-        .thenCompose(
-            status ->
-                status / 100 == 2 || retries == 0
-                    ? CompletableFuture.completedFuture(status)
-                    : lastStatus(request, retries - 1));
+        .thenCompose(status ->
+            status / 100 == 2 || retries == 0
+                ? CompletableFuture.completedFuture(status)
+                : lastStatus(request, retries - 1));
   }
 
   /** Returns the answers in the order of the requests, up to the first one that is still open. */

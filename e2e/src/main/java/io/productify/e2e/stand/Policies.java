@@ -57,15 +57,15 @@ public record Policies(int min, int max, Duration step, Duration cooldown) {
    */
   public String byCpu(int percent) {
     return """
-        check "cpu" {
-          source = "nomad-apm"
-          query  = "avg_cpu"
-          strategy "productify-scaler" {
-            load                = "cpu"
-            max_cpu_utilization = %d
-          }
-        }
-        """
+    check "cpu" {
+      source = "nomad-apm"
+      query  = "avg_cpu"
+      strategy "productify-scaler" {
+        load                = "cpu"
+        max_cpu_utilization = %d
+      }
+    }
+    """
         .formatted(percent);
   }
 

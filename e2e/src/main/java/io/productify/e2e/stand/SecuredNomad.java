@@ -105,15 +105,14 @@ public final class SecuredNomad {
   /** Outside its dev mode, a client that ends leaves its tasks running. */
   private void stopAllJobs() {
     api.get("/v1/jobs?namespace=*")
-        .forEach(
-            job ->
-                api.command(
-                    "job",
-                    "stop",
-                    "-detach",
-                    "-no-shutdown-delay",
-                    "-namespace=" + job.path("Namespace").asText(),
-                    job.path("ID").asText()));
+        .forEach(job ->
+            api.command(
+                "job",
+                "stop",
+                "-detach",
+                "-no-shutdown-delay",
+                "-namespace=" + job.path("Namespace").asText(),
+                job.path("ID").asText()));
     Await.until(
         "the end of all allocations",
         () ->

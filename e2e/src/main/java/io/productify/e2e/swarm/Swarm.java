@@ -289,20 +289,20 @@ public final class Swarm {
             .write(
                 "policy.yml",
                 """
-        defaults:
-          max_replicas: 10
-          warm_up_seconds: 0
-          scale_up_duration: 0
-          cooldown_after_up: 3
-          cooldown_after_down: 1
-          trigger_cooldown_seconds: 0
-          pending_stuck_seconds: 1
-          scale_down_duration: 1000000
-        templates:
-          single: {max_replicas: 1}
-          quick:
-            scale_down_duration: 0
-        """)
+                defaults:
+                  max_replicas: 10
+                  warm_up_seconds: 0
+                  scale_up_duration: 0
+                  cooldown_after_up: 3
+                  cooldown_after_down: 1
+                  trigger_cooldown_seconds: 0
+                  pending_stuck_seconds: 1
+                  scale_down_duration: 1000000
+                templates:
+                  single: {max_replicas: 1}
+                  quick:
+                    scale_down_duration: 0
+                """)
             .toString());
     return OptimizerService.start(scene, TOKEN, all);
   }

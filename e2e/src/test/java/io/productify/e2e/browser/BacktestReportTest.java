@@ -37,13 +37,15 @@ class BacktestReportTest {
         const columns = Array.from({ length: width }, (none, x) => x)
           .filter((x) => Array.from({ length: height }, (none, y) => 4 * (y * width + x)).some(has));
         return columns.length / devicePixelRatio;
-      })()""";
+      })()\
+      """;
 
   /** Shows only those lines of the chart of the load that fit: they may lie on each other. */
   private static final String SHOW =
       """
       ((load) => load.series.forEach((line, i) => i > 0 && load.setSeries(i, { show: %s })))(
-        charts.find((plot) => plot.root.parentElement.dataset.chart === 'load'))""";
+        charts.find((plot) => plot.root.parentElement.dataset.chart === 'load'))\
+      """;
 
   private static Scene scene;
   private static Browser browser;

@@ -105,10 +105,9 @@ final class Browser implements AutoCloseable {
         .map(directory -> new File(directory, name))
         .filter(File::canExecute)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalStateException(
-                    name + " is not on the path (Debian packages: chromium, chromium-driver)"));
+        .orElseThrow(() ->
+            new IllegalStateException(
+                name + " is not on the path (Debian packages: chromium, chromium-driver)"));
   }
 
   /** Opens an address in a new tab, in light colours, and forgets what was logged before. */
@@ -244,15 +243,11 @@ final class Browser implements AutoCloseable {
     logged(LogType.PERFORMANCE)
         .map(entry -> read(entry.getMessage()).path("message"))
         .filter(message -> message.path("method").asText().equals("Network.requestWillBeSent"))
-        .map(
-            message ->
-                URI.create(message.at("/params/request/url").asText().replaceFirst("[?#,].*", "")))
-        .forEach(
-            url ->
-                origins.add(
-                    url.getScheme()
-                        + "://"
-                        + Objects.requireNonNullElse(url.getRawAuthority(), "")));
+        .map(message ->
+            URI.create(message.at("/params/request/url").asText().replaceFirst("[?#,].*", "")))
+        .forEach(url ->
+            origins.add(
+                url.getScheme() + "://" + Objects.requireNonNullElse(url.getRawAuthority(), "")));
     return origins;
   }
 

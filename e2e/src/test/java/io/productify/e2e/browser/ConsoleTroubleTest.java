@@ -56,11 +56,9 @@ class ConsoleTroubleTest {
   private void manyApplicationsComeInPages() {
     IntStream.range(0, 120)
         .parallel()
-        .forEach(
-            i ->
-                stage.ask(
-                    ConsoleStage.request("group-%03d".formatted(i), "idle", 1)
-                        .put("engine", "hold")));
+        .forEach(i ->
+            stage.ask(
+                ConsoleStage.request("group-%03d".formatted(i), "idle", 1).put("engine", "hold")));
     stage.open("", 390, 800);
     assertThat(browser.value("location.href")).asString().doesNotContain(ConsoleStage.TOKEN);
     browser.find("#next").click();

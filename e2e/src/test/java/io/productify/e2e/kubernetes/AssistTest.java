@@ -221,22 +221,21 @@ class AssistTest {
             "apply --server-side --force-conflicts",
             "replaced",
             "replace")
-        .forEach(
-            (name, command) -> {
-              Workload shop = withHpa(name, 0).autoscale("mode: assist, static: {numServers: 5}");
-              String sync =
-                  "%s --field-manager=argocd-controller -f %s"
-                      .formatted(command, SCENE.write(name + ".yml", HPA.formatted(name, 5)));
-              for (int planned : List.of(5, 7)) {
-                planFor(shop, planned);
-                awaitMinimum(shop, planned, "2");
-                // A replacement has a conflict if the HPA writes its status meanwhile.
-                Await.until("the sync", () -> cluster.plane.run("kubectl", sync).code() == 0);
-                awaitMinimum(shop, planned, "2");
-              }
-              cluster.api.delete(shop.resource());
-              awaitMinimum(shop, 2, "");
-            });
+        .forEach((name, command) -> {
+          Workload shop = withHpa(name, 0).autoscale("mode: assist, static: {numServers: 5}");
+          String sync =
+              "%s --field-manager=argocd-controller -f %s"
+                  .formatted(command, SCENE.write(name + ".yml", HPA.formatted(name, 5)));
+          for (int planned : List.of(5, 7)) {
+            planFor(shop, planned);
+            awaitMinimum(shop, planned, "2");
+            // A replacement has a conflict if the HPA writes its status meanwhile.
+            Await.until("the sync", () -> cluster.plane.run("kubectl", sync).code() == 0);
+            awaitMinimum(shop, planned, "2");
+          }
+          cluster.api.delete(shop.resource());
+          awaitMinimum(shop, 2, "");
+        });
   }
 
   @Test
@@ -341,16 +340,16 @@ class AssistTest {
         .plane
         .apply(
             """
-      apiVersion: apiextensions.k8s.io/v1
-      kind: CustomResourceDefinition
-      metadata: {name: rollouts.argoproj.io}
-      spec:
-        group: argoproj.io
-        scope: Namespaced
-        names: {kind: Rollout, plural: rollouts}
-        versions: [{name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}},
-          subresources: {scale: {specReplicasPath: .spec.replicas, statusReplicasPath: .status.replicas}}}]
-      """)
+            apiVersion: apiextensions.k8s.io/v1
+            kind: CustomResourceDefinition
+            metadata: {name: rollouts.argoproj.io}
+            spec:
+              group: argoproj.io
+              scope: Namespaced
+              names: {kind: Rollout, plural: rollouts}
+              versions: [{name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}},
+                subresources: {scale: {specReplicasPath: .spec.replicas, statusReplicasPath: .status.replicas}}}]
+            """)
         .orThrow();
     String rollouts = "/apis/argoproj.io/v1alpha1/namespaces/default/rollouts";
     Await.until("the kind", () -> cluster.api.has(rollouts));
@@ -358,12 +357,12 @@ class AssistTest {
     cluster.api.create(
         rollouts,
         """
-      apiVersion: argoproj.io/v1alpha1
-      kind: Rollout
-      metadata: {name: news, labels: {productify.io/mode: assist}}
-      spec: {replicas: 2, workloadRef: {kind: Deployment, name: template}}
-      status: {replicas: 2, readyReplicas: 2, stableRS: old, currentPodHash: new}
-      """);
+        apiVersion: argoproj.io/v1alpha1
+        kind: Rollout
+        metadata: {name: news, labels: {productify.io/mode: assist}}
+        spec: {replicas: 2, workloadRef: {kind: Deployment, name: template}}
+        status: {replicas: 2, readyReplicas: 2, stableRS: old, currentPodHash: new}
+        """);
     cluster
         .plane
         .apply(
@@ -579,26 +578,26 @@ class AssistTest {
           .plane
           .apply(
               """
-   apiVersion: apiextensions.k8s.io/v1
-   kind: CustomResourceDefinition
-   metadata: {name: scaledobjects.keda.sh}
-   spec:
-     group: keda.sh
-     scope: Namespaced
-     names: {kind: ScaledObject, plural: scaledobjects}
-     versions: [{name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
-   """)
+              apiVersion: apiextensions.k8s.io/v1
+              kind: CustomResourceDefinition
+              metadata: {name: scaledobjects.keda.sh}
+              spec:
+                group: keda.sh
+                scope: Namespaced
+                names: {kind: ScaledObject, plural: scaledobjects}
+                versions: [{name: v1alpha1, served: true, storage: true, schema: {openAPIV3Schema: {type: object, x-kubernetes-preserve-unknown-fields: true}}}]
+              """)
           .orThrow();
     }
     Await.until("the new kind", () -> cluster.api.has(scaledObjects));
     cluster.api.create(
         scaledObjects,
         """
-   apiVersion: keda.sh/v1alpha1
-   kind: ScaledObject
-   metadata: {name: resting, annotations: {autoscaling.keda.sh/paused: 'true'}}
-   spec: {scaleTargetRef: {name: resting}, triggers: [{type: cpu, metadata: {value: '50'}}]}
-   """);
+        apiVersion: keda.sh/v1alpha1
+        kind: ScaledObject
+        metadata: {name: resting, annotations: {autoscaling.keda.sh/paused: 'true'}}
+        spec: {scaleTargetRef: {name: resting}, triggers: [{type: cpu, metadata: {value: '50'}}]}
+        """);
     lead();
     Workload resting =
         cluster.deployment("resting").create(2, 0).autoscale("static: {numServers: 3}");

@@ -169,10 +169,9 @@ class FaultsTest {
 
   private static List<Json> requests(Workload workload, String verb) {
     return cluster.plane.audit().stream()
-        .filter(
-            one ->
-                one.text("verb").equals(verb)
-                    && one.text("requestURI").startsWith(workload.path() + "/scale"))
+        .filter(one ->
+            one.text("verb").equals(verb)
+                && one.text("requestURI").startsWith(workload.path() + "/scale"))
         .toList();
   }
 

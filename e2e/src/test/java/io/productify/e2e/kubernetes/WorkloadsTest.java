@@ -106,13 +106,12 @@ class WorkloadsTest {
     shop.autoscale(
         promise(name, "learn_capacity: false, %s: '2999-01-01T00:00:00Z'".formatted(pause)));
 
-    shop.awaitStatus(
-        status ->
-            status
-                .toString()
-                .matches(
-                    ".*(the load needs|fail|slow|as long).*Scale-%s is paused until 2999.*"
-                        .formatted(direction)));
+    shop.awaitStatus(status ->
+        status
+            .toString()
+            .matches(
+                ".*(the load needs|fail|slow|as long).*Scale-%s is paused until 2999.*"
+                    .formatted(direction)));
     assertThat(cluster.plane.scales(shop)).isEmpty();
 
     cluster.api.patch(
@@ -141,10 +140,9 @@ class WorkloadsTest {
     Json calm =
         carts
             .get(0)
-            .awaitStatus(
-                status ->
-                    status.is("measured")
-                        && Math.abs(status.decimal("requestsPerSecond").orElse(0) - 4) <= 2);
+            .awaitStatus(status ->
+                status.is("measured")
+                    && Math.abs(status.decimal("requestsPerSecond").orElse(0) - 4) <= 2);
 
     assertThat(calm.decimal("errorBudgetLeftPercent")).hasValue(100);
     assertThat(carts.get(1).awaitEvent("Scaled")).matches("Normal \\d -> \\d: .+");
@@ -333,10 +331,8 @@ class WorkloadsTest {
     Await.until("five plans", () -> decisions.get() >= 5);
 
     assertThat(cluster.plane.audit())
-        .filteredOn(
-            request ->
-                request.text("objectRef/name").equals("quiet")
-                    && !request.text("verb").equals("get"))
+        .filteredOn(request ->
+            request.text("objectRef/name").equals("quiet") && !request.text("verb").equals("get"))
         .extracting(request -> request.text("objectRef/subresource"))
         .containsExactly("status");
   }

@@ -62,11 +62,10 @@ class NomadApiTest {
     Await.until("five are running", () -> cluster.running(WEB) == 5);
     assertThat(cluster.calls(WEB))
         .singleElement()
-        .satisfies(
-            call -> {
-              assertThat(call.before()).isEqualTo(2);
-              assertThat(call.message()).isEqualTo("why");
-            });
+        .satisfies(call -> {
+          assertThat(call.before()).isEqualTo(2);
+          assertThat(call.message()).isEqualTo("why");
+        });
     JsonNode status = JSON.readTree(get("/v1/job/shop/scale").body());
     assertThat(status.at("/TaskGroups/web/Events/0/PreviousCount").asInt()).isEqualTo(2);
   }

@@ -125,13 +125,13 @@ final class AutoscalingGroup implements AutoCloseable {
             .mapToObj("<member><InstanceId>i-%d</InstanceId></member>"::formatted)
             .collect(Collectors.joining());
     return """
-        <AutoScalingGroups><member>
-          <AutoScalingGroupName>%s</AutoScalingGroupName>
-          <DesiredCapacity>%d</DesiredCapacity>
-          <AvailabilityZones><member>eu-central-1a</member></AvailabilityZones>
-          <Instances>%s</Instances>
-        </member></AutoScalingGroups>
-        """
+    <AutoScalingGroups><member>
+      <AutoScalingGroupName>%s</AutoScalingGroupName>
+      <DesiredCapacity>%d</DesiredCapacity>
+      <AvailabilityZones><member>eu-central-1a</member></AvailabilityZones>
+      <Instances>%s</Instances>
+    </member></AutoScalingGroups>
+    """
         .formatted(name, machines, instances);
   }
 

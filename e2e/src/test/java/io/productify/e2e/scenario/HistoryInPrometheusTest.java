@@ -85,11 +85,10 @@ class HistoryInPrometheusTest {
                 scrape -> slow(scrape) ? 160 : 80,
             "pfy_response_time_seconds_bucket{app=\"api\",le=\"+Inf\"}",
                 scrape -> slow(scrape) ? 160 : 80);
-    rates.forEach(
-        (name, rate) -> {
-          double[] sum = {0};
-          series(text, name, now, scrape -> sum[0] += SCRAPE_SECONDS * rate.applyAsDouble(scrape));
-        });
+    rates.forEach((name, rate) -> {
+      double[] sum = {0};
+      series(text, name, now, scrape -> sum[0] += SCRAPE_SECONDS * rate.applyAsDouble(scrape));
+    });
     for (String id : List.of("a", "b")) {
       String labels = "{alloc_id=\"" + id + "\",task_group=\"web\",task=\"server\"}";
       series(text, "nomad_client_allocs_cpu_allocated" + labels, now, scrape -> 500);

@@ -54,20 +54,19 @@ final class OptimizerDouble implements AutoCloseable {
 
   /** Starts one that does not answer, over TLS with client certificates. */
   static OptimizerDouble overTls(SSLContext tls) {
-    return new OptimizerDouble(
-        (address, backlog) -> {
-          HttpsServer server = HttpsServer.create(address, backlog);
-          server.setHttpsConfigurator(
-              new HttpsConfigurator(tls) {
-                @Override
-                public void configure(HttpsParameters parameters) {
-                  SSLParameters wanted = tls.getDefaultSSLParameters();
-                  wanted.setNeedClientAuth(true);
-                  parameters.setSSLParameters(wanted);
-                }
-              });
-          return server;
-        });
+    return new OptimizerDouble((address, backlog) -> {
+      HttpsServer server = HttpsServer.create(address, backlog);
+      server.setHttpsConfigurator(
+          new HttpsConfigurator(tls) {
+            @Override
+            public void configure(HttpsParameters parameters) {
+              SSLParameters wanted = tls.getDefaultSSLParameters();
+              wanted.setNeedClientAuth(true);
+              parameters.setSSLParameters(wanted);
+            }
+          });
+      return server;
+    });
   }
 
   String address() {
@@ -93,10 +92,9 @@ final class OptimizerDouble implements AutoCloseable {
   /** Answers all further requests with a plan that repeats the token in each text. */
   void planThatRepeatsTheToken(int count) {
     reply =
-        Optional.of(
-            token ->
-                "{\"desired\": [%d], \"step_seconds\": 1, \"engine\": \"%2$s\", \"reason\": \"%2$s\"}"
-                    .formatted(count, token));
+        Optional.of(token ->
+            "{\"desired\": [%d], \"step_seconds\": 1, \"engine\": \"%2$s\", \"reason\": \"%2$s\"}"
+                .formatted(count, token));
   }
 
   /** Refuses all further requests, with the token in the message. */

@@ -39,11 +39,10 @@ class OptimizerHangingTest {
 
       List<EvaluationLine> held = agent.evaluations(stuck, 0);
       assertThat(held)
-          .allSatisfy(
-              line -> {
-                assertThat(line.reason()).contains("optimizer timed out", "holding 3");
-                assertThat(line.to()).isEqualTo(3);
-              });
+          .allSatisfy(line -> {
+            assertThat(line.reason()).contains("optimizer timed out", "holding 3");
+            assertThat(line.to()).isEqualTo(3);
+          });
       assertThat(stage.cluster.calls(stuck)).isEmpty();
       // Each evaluation of the first takes more than 4 s; the other is evaluated every second.
       Await.until(

@@ -69,11 +69,10 @@ class OutageTest {
     int calls = stage.cluster.calls(shop).size();
     Await.until("three evaluations without a plan", () -> held(killed).size() >= 3);
     assertThat(held(killed))
-        .allSatisfy(
-            line -> {
-              assertThat(line.reason()).containsPattern("holding (the )?" + line.to());
-              assertThat(line.to()).isGreaterThanOrEqualTo(line.from());
-            });
+        .allSatisfy(line -> {
+          assertThat(line.reason()).containsPattern("holding (the )?" + line.to());
+          assertThat(line.to()).isGreaterThanOrEqualTo(line.from());
+        });
     assertThat(stage.cluster.calls(shop).stream().skip(calls))
         .allMatch(call -> call.count().orElse(call.before()) >= call.before());
 

@@ -72,12 +72,11 @@ class ResponseTimeTest {
       stage.cpu(3, 95);
       GroupId shop = stage.group("shop", 4);
       AtomicInteger asked = new AtomicInteger(180);
-      stage.cluster.onRunning(
-          (group, running) -> {
-            if (group.equals(shop)) {
-              serve(stage, shop, asked.get(), running);
-            }
-          });
+      stage.cluster.onRunning((group, running) -> {
+        if (group.equals(shop)) {
+          serve(stage, shop, asked.get(), running);
+        }
+      });
       serve(stage, shop, asked.get(), 4);
       AutoscalerAgent agent =
           stage.agent(

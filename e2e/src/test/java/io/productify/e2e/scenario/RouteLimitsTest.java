@@ -70,11 +70,10 @@ class RouteLimitsTest {
     return document
         .path("paths")
         .propertyStream()
-        .flatMap(
-            path ->
-                path.getValue()
-                    .propertyStream()
-                    .map(method -> Arguments.of(method.getKey(), path.getKey())));
+        .flatMap(path ->
+            path.getValue()
+                .propertyStream()
+                .map(method -> Arguments.of(method.getKey(), path.getKey())));
   }
 
   @ParameterizedTest

@@ -92,11 +92,10 @@ class SeveralOptimizersTest {
       PluginProcess plugin = scene.startPlugin(TOKEN, Map.of("optimizer_url", proxy.address()));
       AtomicBoolean ended = new AtomicBoolean();
       CompletableFuture<Void> load =
-          started(
-              () -> {
-                Await.until("the end of the load", () -> asked(plugin, ended));
-                return null;
-              });
+          started(() -> {
+            Await.until("the end of the load", () -> asked(plugin, ended));
+            return null;
+          });
       Await.until(
           "that each busy group got its replica, and each steady one a plan",
           () ->
@@ -120,19 +119,17 @@ class SeveralOptimizersTest {
       load.join();
 
       assertThat(all)
-          .allSatisfy(
-              group ->
-                  assertThat(group.answers)
-                      .as(group.app)
-                      .noneMatch(answer -> Group.source(answer).equals("fallback"))
-                      .allMatch(answer -> answer.count() >= 4));
+          .allSatisfy(group ->
+              assertThat(group.answers)
+                  .as(group.app)
+                  .noneMatch(answer -> Group.source(answer).equals("fallback"))
+                  .allMatch(answer -> answer.count() >= 4));
       assertThat(busy)
-          .allSatisfy(
-              group ->
-                  assertThat(group.answers)
-                      .as("the cooldown of " + group.app)
-                      .allMatch(answer -> answer.count() == 4)
-                      .anyMatch(answer -> answer.reason().contains("cooldown_up")));
+          .allSatisfy(group ->
+              assertThat(group.answers)
+                  .as("the cooldown of " + group.app)
+                  .allMatch(answer -> answer.count() == 4)
+                  .anyMatch(answer -> answer.reason().contains("cooldown_up")));
     }
   }
 

@@ -209,11 +209,10 @@ final class Stage implements AutoCloseable {
   ScaleCall awaitCall(GroupId group, Predicate<ScaleCall> wanted) {
     return cluster
         .awaitCall(group, Await.LIMIT, wanted)
-        .orElseThrow(
-            () ->
-                new AssertionError(
-                    "the cluster was not called like that for %s within %d s, only %s"
-                        .formatted(group, Await.LIMIT.toSeconds(), cluster.calls(group))));
+        .orElseThrow(() ->
+            new AssertionError(
+                "the cluster was not called like that for %s within %d s, only %s"
+                    .formatted(group, Await.LIMIT.toSeconds(), cluster.calls(group))));
   }
 
   /** No program may show a token, however loud its log. */

@@ -63,17 +63,16 @@ class UnusableAnswerTest {
       // Without demand, only the missing plan keeps the one replica.
       stage.exporter.pending(reports, 0);
       shapes()
-          .forEach(
-              (answer, words) -> {
-                optimizer.answer(answer);
-                EvaluationLine held =
-                    agent.awaitEvaluation(
-                        reports,
-                        agent.log().mark(),
-                        line -> line.reason().startsWith(words + ", holding 1"));
-                assertThat(held.to()).isEqualTo(1);
-                assertThat(held.meta()).contains("source:fallback");
-              });
+          .forEach((answer, words) -> {
+            optimizer.answer(answer);
+            EvaluationLine held =
+                agent.awaitEvaluation(
+                    reports,
+                    agent.log().mark(),
+                    line -> line.reason().startsWith(words + ", holding 1"));
+            assertThat(held.to()).isEqualTo(1);
+            assertThat(held.meta()).contains("source:fallback");
+          });
       assertThat(stage.cluster.calls(reports)).containsExactly(started);
 
       optimizer.plan(4);

@@ -68,13 +68,12 @@ class CompositionTest {
   @Test
   void pinsEveryImageAndWatchesItsHealth() throws IOException {
     assertThat(services())
-        .allSatisfy(
-            service -> {
-              assertThat(service.path("image").asText()).matches("[a-z/-]+:v?\\d+\\.\\d+\\.\\d+");
-              assertThat(service.path("healthcheck").path("test"))
-                  .isNotEmpty()
-                  .allMatch(JsonNode::isTextual, "is text");
-            });
+        .allSatisfy(service -> {
+          assertThat(service.path("image").asText()).matches("[a-z/-]+:v?\\d+\\.\\d+\\.\\d+");
+          assertThat(service.path("healthcheck").path("test"))
+              .isNotEmpty()
+              .allMatch(JsonNode::isTextual, "is text");
+        });
   }
 
   @Test
@@ -99,11 +98,10 @@ class CompositionTest {
   @Test
   void listensOnThisMachineOnly() throws IOException {
     assertThat(services())
-        .allSatisfy(
-            service ->
-                assertThat(service.path("ports"))
-                    .isNotEmpty()
-                    .allSatisfy(port -> assertThat(port.asText()).startsWith("127.0.0.1:")));
+        .allSatisfy(service ->
+            assertThat(service.path("ports"))
+                .isNotEmpty()
+                .allSatisfy(port -> assertThat(port.asText()).startsWith("127.0.0.1:")));
   }
 
   @Test

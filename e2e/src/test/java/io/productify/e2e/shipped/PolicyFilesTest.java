@@ -110,11 +110,10 @@ class PolicyFilesTest {
 
     assertThat(strategies(scaling))
         .isNotEmpty()
-        .allSatisfy(
-            strategy -> {
-              assertThat(strategy.path("min")).isEqualTo(scaling.path("min"));
-              assertThat(strategy.path("max")).isEqualTo(scaling.path("max"));
-            });
+        .allSatisfy(strategy -> {
+          assertThat(strategy.path("min")).isEqualTo(scaling.path("min"));
+          assertThat(strategy.path("max")).isEqualTo(scaling.path("max"));
+        });
   }
 
   @Test

@@ -87,16 +87,15 @@ class ReleaseTest {
     assertThat(lines)
         .filteredOn(text -> text.matches("productify-optimizer [0-9.]+"))
         .singleElement()
-        .satisfies(
-            named ->
-                assertThat(
-                        scene.path(
-                            "release/"
-                                + named.replace(' ', '_')
-                                + "_"
-                                + System.getProperty("os.arch").replace("aarch64", "arm64")
-                                + ".deb"))
-                    .exists());
+        .satisfies(named ->
+            assertThat(
+                    scene.path(
+                        "release/"
+                            + named.replace(' ', '_')
+                            + "_"
+                            + System.getProperty("os.arch").replace("aarch64", "arm64")
+                            + ".deb"))
+                .exists());
   }
 
   private static List<String> script(String name, Object... arguments) {

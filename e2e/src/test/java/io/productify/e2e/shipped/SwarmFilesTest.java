@@ -125,12 +125,11 @@ class SwarmFilesTest {
     assertThat(variables).contains("IMAGES", "TRAEFIK");
     assertThat(matches(".*docker stack deploy.*", text.replace("\\\n", "")))
         .isNotEmpty()
-        .allSatisfy(
-            command ->
-                assertThat(command)
-                    .contains(variables.stream().map(name -> name + "=").toList())
-                    .contains("--with-registry-auth")
-                    .doesNotContain("localhost"));
+        .allSatisfy(command ->
+            assertThat(command)
+                .contains(variables.stream().map(name -> name + "=").toList())
+                .contains("--with-registry-auth")
+                .doesNotContain("localhost"));
   }
 
   @Test

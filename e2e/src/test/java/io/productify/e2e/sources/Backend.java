@@ -27,14 +27,13 @@ final class Backend {
 
   Backend(Scene scene) {
     Map.of("/", 200, "/error", 500, "/refusal", 429)
-        .forEach(
-            (path, status) ->
-                server.createContext(
-                    path,
-                    exchange -> {
-                      exchange.sendResponseHeaders(status, -1);
-                      exchange.close();
-                    }));
+        .forEach((path, status) ->
+            server.createContext(
+                path,
+                exchange -> {
+                  exchange.sendResponseHeaders(status, -1);
+                  exchange.close();
+                }));
     server.createContext("/timeout", unanswered -> {});
     server.createContext("/abort", unanswered -> toAbort.incrementAndGet());
     server.start();

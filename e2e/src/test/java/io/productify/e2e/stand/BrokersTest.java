@@ -140,9 +140,8 @@ class BrokersTest {
 
   private void startWorkers(Broker broker) {
     IntStream.range(0, MAX_WORKERS)
-        .forEach(
-            number ->
-                keepRunning(broker, () -> number < workers, client -> client.take(this::work)));
+        .forEach(number ->
+            keepRunning(broker, () -> number < workers, client -> client.take(this::work)));
   }
 
   /** Returns when a steady load has begun. */

@@ -125,19 +125,18 @@ final class Kafka implements Broker {
                         number -> new TopicPartition(QUEUE, number), any -> OffsetSpec.latest())))
         .all()
         .get()
-        .forEach(
-            (partition, newest) -> {
-              OffsetAndMetadata commit = committed.get(partition);
-              String labels =
-                  "{consumergroup=\"%1$s\",topic=\"%1$s\",partition=\"%2$d\"}"
-                      .formatted(QUEUE, partition.partition());
-              text.append(
-                  "kafka_consumergroup_current_offset%s %d\n"
-                      .formatted(labels, commit == null ? -1 : commit.offset()));
-              text.append(
-                  "kafka_consumergroup_lag%s %d\n"
-                      .formatted(labels, commit == null ? -1 : newest.offset() - commit.offset()));
-            });
+        .forEach((partition, newest) -> {
+          OffsetAndMetadata commit = committed.get(partition);
+          String labels =
+              "{consumergroup=\"%1$s\",topic=\"%1$s\",partition=\"%2$d\"}"
+                  .formatted(QUEUE, partition.partition());
+          text.append(
+              "kafka_consumergroup_current_offset%s %d\n"
+                  .formatted(labels, commit == null ? -1 : commit.offset()));
+          text.append(
+              "kafka_consumergroup_lag%s %d\n"
+                  .formatted(labels, commit == null ? -1 : newest.offset() - commit.offset()));
+        });
     return text.toString();
   }
 

@@ -306,11 +306,10 @@ class NomadStandTest {
         .hasSize(2)
         .filteredOn(row -> row.at("/identity/namespace").asText().equals("staging"))
         .singleElement()
-        .satisfies(
-            row -> {
-              assertThat(row.at("/replicas/now").asInt()).isEqualTo(1);
-              assertThat(row.at("/service_level/error_budget_left").asDouble()).isEqualTo(1);
-            });
+        .satisfies(row -> {
+          assertThat(row.at("/replicas/now").asInt()).isEqualTo(1);
+          assertThat(row.at("/service_level/error_budget_left").asDouble()).isEqualTo(1);
+        });
   }
 
   private static JobFile namesake(String namespace, int count, Replica replica) {
@@ -354,10 +353,9 @@ class NomadStandTest {
     assertThat(job.orders())
         .filteredOn(order -> order.to() != order.from())
         .singleElement()
-        .satisfies(
-            order -> {
-              assertThat(order.time()).isBefore(opening);
-              assertThat(order.to()).isGreaterThanOrEqualTo(6);
-            });
+        .satisfies(order -> {
+          assertThat(order.time()).isBefore(opening);
+          assertThat(order.to()).isGreaterThanOrEqualTo(6);
+        });
   }
 }

@@ -94,43 +94,37 @@ class SecuredNomadTest {
               .formatted(shop.deployment().path("ID").asText()));
       theRefusalIsSaid(cart, "the job's deployment, until it is healthy, promoted or failed");
 
-      both.forEach(
-          job ->
-              cluster
-                  .api()
-                  .command(
-                      "job",
-                      "promote",
-                      "-detach",
-                      "-namespace=" + job.file().namespace(),
-                      job.file().name()));
+      both.forEach(job ->
+          cluster
+              .api()
+              .command(
+                  "job",
+                  "promote",
+                  "-detach",
+                  "-namespace=" + job.file().namespace(),
+                  job.file().name()));
       both.forEach(job -> awaitSettled(job, 6));
       drainTheSecondClient(shop);
-      both.forEach(
-          job ->
-              Await.until(
-                  "six replicas on one node",
-                  () -> job.nodes().equals(Collections.nCopies(6, "client-1"))));
+      both.forEach(job ->
+          Await.until(
+              "six replicas on one node",
+              () -> job.nodes().equals(Collections.nCopies(6, "client-1"))));
       awaitSettled(cache, 1);
       ofShop.awaitAllServed();
       ofCart.awaitAllServed();
     }
 
     assertThat(both)
-        .allSatisfy(
-            job ->
-                assertThat(job.orders())
-                    .singleElement()
-                    .satisfies(
-                        order -> {
-                          assertThat(List.of(order.from(), order.to())).containsExactly(2, 6);
-                          // The deployment can end between the plugin's read and the order.
-                          assertThat(order.reason())
-                              .contains("the count fell from 6 without a scaling request")
-                              .matches(
-                                  text ->
-                                      !text.contains("no replica") || text.contains("blocked by"));
-                        }));
+        .allSatisfy(job ->
+            assertThat(job.orders())
+                .singleElement()
+                .satisfies(order -> {
+                  assertThat(List.of(order.from(), order.to())).containsExactly(2, 6);
+                  // The deployment can end between the plugin's read and the order.
+                  assertThat(order.reason())
+                      .contains("the count fell from 6 without a scaling request")
+                      .matches(text -> !text.contains("no replica") || text.contains("blocked by"));
+                }));
     assertThat(stand.agent().log().lines())
         .filteredOn(line -> line.contains("the count fell without a scaling request"))
         .hasSize(2);

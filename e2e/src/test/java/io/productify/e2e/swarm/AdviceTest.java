@@ -227,15 +227,14 @@ class AdviceTest {
     Map.of(
             "reserved", "replicas? of 0.050 cores",
             "unreserved", "set deploy.resources.reservations.cpus")
-        .forEach(
-            (service, words) ->
-                Await.until(
-                    "the plan of " + service,
-                    () -> {
-                      ChildProcess doctor = swarm.start(byCpu, "doctor " + service);
-                      doctor.awaitExit();
-                      return Pattern.compile(words).matcher(doctor.log().tail(100)).find();
-                    }));
+        .forEach((service, words) ->
+            Await.until(
+                "the plan of " + service,
+                () -> {
+                  ChildProcess doctor = swarm.start(byCpu, "doctor " + service);
+                  doctor.awaitExit();
+                  return Pattern.compile(words).matcher(doctor.log().tail(100)).find();
+                }));
     swarm.docker("service rm reserved unreserved");
   }
 

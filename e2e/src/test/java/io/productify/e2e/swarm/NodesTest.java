@@ -356,11 +356,10 @@ class NodesTest {
     Instant opening = Instant.parse("2026-01-15T08:00:00Z");
 
     // A cycle more in each step, because the order follows its decision.
-    playUntil(
-        () -> {
-          daemon.cycles("books", 1);
-          return books.orders.get() > 0 || clock.now().isAfter(opening);
-        });
+    playUntil(() -> {
+      daemon.cycles("books", 1);
+      return books.orders.get() > 0 || clock.now().isAfter(opening);
+    });
     Instant there = clock.now().plusSeconds(600);
     assertThat(there).isBetween(opening.minusSeconds(1200), opening.minus(STEP));
     playUntil(() -> !clock.now().isBefore(there));

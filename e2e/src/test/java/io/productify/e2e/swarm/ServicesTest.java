@@ -260,15 +260,15 @@ class ServicesTest {
         SCENE.write(
             "stack.yml",
             """
-        version: "3.8"
-        services:
-          web:
-            image: shop
-            environment: {VERSION: %d}
-            networks: [bridge]
-            deploy: {labels: [swarmctl.enable=true], update_config: {monitor: 1s}}
-        networks: {bridge: {external: true}}
-        """
+            version: "3.8"
+            services:
+              web:
+                image: shop
+                environment: {VERSION: %d}
+                networks: [bridge]
+                deploy: {labels: [swarmctl.enable=true], update_config: {monitor: 1s}}
+            networks: {bridge: {external: true}}
+            """
                 .formatted(version));
     swarm.docker("stack deploy --resolve-image never -c " + file + " stack");
   }

@@ -48,13 +48,12 @@ public final class Main implements Runnable {
         new CommandLine(new Main())
             .setParameterExceptionHandler(
                 (wrong, given) -> fail(2, wrong.getMessage() + " (see --help)"))
-            .setExecutionExceptionHandler(
-                (thrown, line, parsed) ->
-                    fail(
-                        1,
-                        thrown instanceof RuntimeException unchecked
-                            ? Failure.explain(unchecked)
-                            : thrown.toString()));
+            .setExecutionExceptionHandler((thrown, line, parsed) ->
+                fail(
+                    1,
+                    thrown instanceof RuntimeException unchecked
+                        ? Failure.explain(unchecked)
+                        : thrown.toString()));
     command
         .getCommandSpec()
         .version("productify-controller " + Main.class.getPackage().getImplementationVersion());

@@ -237,16 +237,13 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
 
   private synchronized Optional<T> replace(String key, Optional<T> next) {
     Optional<T> before = Optional.ofNullable(values.remove(key));
-    before.ifPresent(
-        old ->
-            index.computeIfPresent(
-                indexer.apply(old),
-                (any, same) -> same.remove(old) && same.isEmpty() ? null : same));
-    next.ifPresent(
-        value -> {
-          values.put(key, value);
-          index.computeIfAbsent(indexer.apply(value), any -> new HashSet<>()).add(value);
-        });
+    before.ifPresent(old ->
+        index.computeIfPresent(
+            indexer.apply(old), (any, same) -> same.remove(old) && same.isEmpty() ? null : same));
+    next.ifPresent(value -> {
+      values.put(key, value);
+      index.computeIfAbsent(indexer.apply(value), any -> new HashSet<>()).add(value);
+    });
     return before;
   }
 }

@@ -32,14 +32,13 @@ record DeletionCosts(Api api) {
             .collect(
                 Collectors.toMap(pod -> pod.text("metadata/name"), pod -> annotation(pod, COST)));
     List<String> leaving = order.stream().filter(costs::containsKey).limit(count).toList();
-    costs.forEach(
-        (pod, before) -> {
-          int rank = leaving.indexOf(pod);
-          String cost = rank < 0 ? "" : Integer.toString(rank - leaving.size());
-          if (!cost.equals(before)) {
-            api.patch(pods + "/" + pod, patch(cost));
-          }
-        });
+    costs.forEach((pod, before) -> {
+      int rank = leaving.indexOf(pod);
+      String cost = rank < 0 ? "" : Integer.toString(rank - leaving.size());
+      if (!cost.equals(before)) {
+        api.patch(pods + "/" + pod, patch(cost));
+      }
+    });
   }
 
   private static String annotation(Json pod, String key) {

@@ -27,15 +27,14 @@ public record HpaMetric(String name, Unit unit, double target, OptionalDouble cu
   static List<HpaMetric> of(Json hpa) {
     return hpa.list("spec/metrics").stream()
         .map(HpaMetric::source)
-        .flatMap(
-            wanted ->
-                of(
-                    wanted,
-                    hpa.list("status/currentMetrics").stream()
-                        .map(HpaMetric::source)
-                        .filter(read -> name(read).equals(name(wanted)))
-                        .findFirst())
-                    .stream())
+        .flatMap(wanted ->
+            of(
+                wanted,
+                hpa.list("status/currentMetrics").stream()
+                    .map(HpaMetric::source)
+                    .filter(read -> name(read).equals(name(wanted)))
+                    .findFirst())
+                .stream())
         .toList();
   }
 

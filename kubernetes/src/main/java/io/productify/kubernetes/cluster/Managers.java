@@ -54,11 +54,10 @@ final class Managers {
         .filter(index -> entries.get(index).text("manager").equals(OWN))
         .mapToObj(index -> "/metadata/managedFields/" + index)
         .findFirst()
-        .map(
-            path ->
-                Json.of(
-                    List.of(
-                        Map.of("op", "test", "path", path + "/manager", "value", OWN),
-                        Map.of("op", "remove", "path", path))));
+        .map(path ->
+            Json.of(
+                List.of(
+                    Map.of("op", "test", "path", path + "/manager", "value", OWN),
+                    Map.of("op", "remove", "path", path))));
   }
 }

@@ -167,12 +167,11 @@ public record Minimum(
   public boolean isRaisedByAnother() {
     return isRaised()
         && writes
-            .filter(
-                known ->
-                    !known.last().equals(set)
-                        || setter.appliesOnTheServer
-                        || (count(setter.applied).equals(set)
-                            && !setter.applied.equals(known.applied())))
+            .filter(known ->
+                !known.last().equals(set)
+                    || setter.appliesOnTheServer
+                    || (count(setter.applied).equals(set)
+                        && !setter.applied.equals(known.applied())))
             .isPresent();
   }
 

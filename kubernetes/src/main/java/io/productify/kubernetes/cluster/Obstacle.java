@@ -40,18 +40,15 @@ public record Obstacle(String reason, String message, Optional<Instant> waitsFor
         .flatMap(kind -> pod.list("status/" + kind).stream())
         .flatMap(container -> ofContainer(container).stream())
         .findFirst()
-        .or(
-            () ->
-                pod.list("status/conditions").stream()
-                    .filter(condition -> condition.text("reason").equals("Unschedulable"))
-                    .findAny()
-                    .map(
-                        condition ->
-                            new Obstacle(
-                                "Unschedulable",
-                                "a pod finds no node: " + condition.text("message"),
-                                Optional.of(
-                                    Instant.parse(pod.text("metadata/creationTimestamp"))))));
+        .or(() ->
+            pod.list("status/conditions").stream()
+                .filter(condition -> condition.text("reason").equals("Unschedulable"))
+                .findAny()
+                .map(condition ->
+                    new Obstacle(
+                        "Unschedulable",
+                        "a pod finds no node: " + condition.text("message"),
+                        Optional.of(Instant.parse(pod.text("metadata/creationTimestamp"))))));
   }
 
   /** A kubelet alternates between an attempt and its back-off; both read the same here. */

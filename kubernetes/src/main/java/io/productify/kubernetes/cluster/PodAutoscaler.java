@@ -43,10 +43,9 @@ public record PodAutoscaler(
 
     static boolean isPrimary(Json object) {
       return object.list("metadata/ownerReferences").stream()
-          .anyMatch(
-              one ->
-                  one.text("kind").equals("Canary")
-                      && one.text("apiVersion").startsWith("flagger.app/"));
+          .anyMatch(one ->
+              one.text("kind").equals("Canary")
+                  && one.text("apiVersion").startsWith("flagger.app/"));
     }
   }
 

@@ -53,13 +53,12 @@ final class PodAutoscalers {
     List<PodAutoscaler> ofCanary = target.canary().map(this::of).orElse(List.of());
     return Stream.concat(
             ofKeda.stream()
-                .map(
-                    one ->
-                        one.with(
-                            all.stream()
-                                .filter(one::owns)
-                                .flatMap(hpa -> hpa.metrics().stream())
-                                .toList())),
+                .map(one ->
+                    one.with(
+                        all.stream()
+                            .filter(one::owns)
+                            .flatMap(hpa -> hpa.metrics().stream())
+                            .toList())),
             all.stream().filter(hpa -> ofKeda.stream().noneMatch(one -> one.owns(hpa))))
         .map(one -> one.among(ofCanary))
         .sorted(Comparator.comparing(PodAutoscaler::toString))

@@ -48,11 +48,10 @@ record PodReader(Api api, Autoscaler resource, Json workload, Json scale) {
         .isPresent()) {
       return reported.or(() -> known.flatMap(last -> last.pods().obstacle()));
     }
-    return reported.or(
-        () ->
-            ready < scale.number("status/replicas")
-                ? pods(PAGE).flatMap(pod -> Obstacle.ofPod(pod).stream()).findFirst()
-                : Obstacle.ofFailedCreate(events()));
+    return reported.or(() ->
+        ready < scale.number("status/replicas")
+            ? pods(PAGE).flatMap(pod -> Obstacle.ofPod(pod).stream()).findFirst()
+            : Obstacle.ofFailedCreate(events()));
   }
 
   /** A StatefulSet has no condition for a pod that it cannot create. */
@@ -86,10 +85,8 @@ record PodReader(Api api, Autoscaler resource, Json workload, Json scale) {
     String query =
         inNamespace("pods?limit=%d&labelSelector=%s".formatted(pageSize, Api.encoded(selector)));
     return api.list(query)
-        .filter(
-            pod ->
-                !pod.has("metadata/deletionTimestamp")
-                    && !pod.text("status/phase").equals("Failed"));
+        .filter(pod ->
+            !pod.has("metadata/deletionTimestamp") && !pod.text("status/phase").equals("Failed"));
   }
 
   private String inNamespace(String path) {

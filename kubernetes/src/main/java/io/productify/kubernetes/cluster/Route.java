@@ -44,12 +44,11 @@ record Route(String kind, String namespace, String name, List<Set<String>> rules
         namespace,
         object.text("metadata/name"),
         backends
-            .map(
-                rule ->
-                    rule.stream()
-                        .filter(one -> one.decimal("weight").orElse(1) > 0)
-                        .map(one -> service(one, namespace))
-                        .collect(Collectors.toUnmodifiableSet()))
+            .map(rule ->
+                rule.stream()
+                    .filter(one -> one.decimal("weight").orElse(1) > 0)
+                    .map(one -> service(one, namespace))
+                    .collect(Collectors.toUnmodifiableSet()))
             .toList());
   }
 

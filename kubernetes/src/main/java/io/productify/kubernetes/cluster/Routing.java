@@ -42,10 +42,8 @@ final class Routing {
 
   Routing(Cache.Source source) {
     services = new Cache<>(source, Service::of, Service::namespace);
-    Route.KINDS.forEach(
-        (kind, path) ->
-            routes.put(
-                path, new Cache<>(source, object -> Route.of(kind, object), Route::namespace)));
+    Route.KINDS.forEach((kind, path) ->
+        routes.put(path, new Cache<>(source, object -> Route.of(kind, object), Route::namespace)));
   }
 
   /** Returns the watches, which complete when they have ended for good. */
@@ -65,11 +63,10 @@ final class Routing {
     List<Service> present = services.indexedBy(own.target().namespace());
     List<WatchedWorkload> others =
         all.stream()
-            .filter(
-                one ->
-                    one.runs()
-                        && !one.target().equals(own.target())
-                        && canary.filter(same -> same.target().equals(one.target())).isEmpty())
+            .filter(one ->
+                one.runs()
+                    && !one.target().equals(own.target())
+                    && canary.filter(same -> same.target().equals(one.target())).isEmpty())
             .toList();
     List<Service> unshared =
         present.stream()
@@ -89,10 +86,9 @@ final class Routing {
             .sorted(Comparator.comparing(Links.Route::name))
             .toList(),
         present.stream()
-            .anyMatch(
-                one ->
-                    one.link.name().equals(own.target().name())
-                        && !one.selects(own)
-                        && others.stream().anyMatch(one::selects)));
+            .anyMatch(one ->
+                one.link.name().equals(own.target().name())
+                    && !one.selects(own)
+                    && others.stream().anyMatch(one::selects)));
   }
 }

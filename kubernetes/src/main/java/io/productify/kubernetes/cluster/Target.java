@@ -32,10 +32,9 @@ public record Target(String namespace, String group, String kind, String name) {
   Optional<Target> canary() {
     return Optional.of(name)
         .filter(any -> name.endsWith(PRIMARY))
-        .map(
-            any ->
-                new Target(
-                    namespace, group, kind, name.substring(0, name.length() - PRIMARY.length())));
+        .map(any ->
+            new Target(
+                namespace, group, kind, name.substring(0, name.length() - PRIMARY.length())));
   }
 
   @Override

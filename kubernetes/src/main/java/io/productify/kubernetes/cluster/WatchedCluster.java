@@ -82,12 +82,11 @@ public final class WatchedCluster implements Cluster {
     watches.addAll(podAutoscalers.start());
     watches.add(namespaces.startOnceServed("v1/namespaces"));
     watches.add(nodes.start("v1/nodes"));
-    versions.forEach(
-        (kind, cache) ->
-            watches.add(
-                kind.equals(Workload.ROLLOUT)
-                    ? cache.startOnceServed("argoproj.io/v1alpha1/rollouts")
-                    : cache.start("apps/v1/" + kind.toLowerCase(Locale.ROOT) + "s")));
+    versions.forEach((kind, cache) ->
+        watches.add(
+            kind.equals(Workload.ROLLOUT)
+                ? cache.startOnceServed("argoproj.io/v1alpha1/rollouts")
+                : cache.start("apps/v1/" + kind.toLowerCase(Locale.ROOT) + "s")));
     watches.addAll(routing.start());
     Reference own = ownDeployment(api);
     deployed = watched(new Target(own.namespace(), "apps", own.kind(), own.name())).isPresent();
@@ -205,17 +204,16 @@ public final class WatchedCluster implements Cluster {
         .filter(any -> !resource.observes())
         .map(PodAutoscaler::toString)
         .min(Comparator.naturalOrder())
-        .or(
-            () ->
-                autoscalers.indexedBy(resource.target()).stream()
-                    .min(
-                        Comparator.comparing(
-                                (Autoscaler one) -> one.author() == Autoscaler.Author.LABEL)
-                            .thenComparing(Autoscaler::observes)
-                            .thenComparing(Autoscaler::created)
-                            .thenComparing(one -> one.name().name()))
-                    .filter(oldest -> !oldest.name().equals(resource.name()))
-                    .map(oldest -> "ProductifyAutoscaler " + oldest.name().name()));
+        .or(() ->
+            autoscalers.indexedBy(resource.target()).stream()
+                .min(
+                    Comparator.comparing(
+                            (Autoscaler one) -> one.author() == Autoscaler.Author.LABEL)
+                        .thenComparing(Autoscaler::observes)
+                        .thenComparing(Autoscaler::created)
+                        .thenComparing(one -> one.name().name()))
+                .filter(oldest -> !oldest.name().equals(resource.name()))
+                .map(oldest -> "ProductifyAutoscaler " + oldest.name().name()));
   }
 
   @Override

@@ -74,12 +74,11 @@ final class Workloads {
             .map(one -> one.text("name"))
             .filter(name -> names.contains(name + "/scale"))
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new ApiFailure(
-                        404,
-                        "%s has no kind %s that is namespaced and can be scaled"
-                            .formatted(root, kind)));
+            .orElseThrow(() ->
+                new ApiFailure(
+                    404,
+                    "%s has no kind %s that is namespaced and can be scaled"
+                        .formatted(root, kind)));
     plurals.put(root + "/" + kind, plural);
     return plural;
   }

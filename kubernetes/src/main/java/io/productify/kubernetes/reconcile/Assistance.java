@@ -31,14 +31,13 @@ record Assistance(
   static Surplus savedIn(Json status) {
     return new Surplus(
         status.list("assist/surplus").stream()
-            .map(
-                saved ->
-                    new Surplus.Account(
-                        saved.text("setting"),
-                        saved.decimal("value").orElse(0),
-                        saved.decimal("advised").orElse(saved.decimal("value").orElse(0)),
-                        saved.decimal("replicaHours").orElse(0),
-                        Instant.parse(saved.text("since"))))
+            .map(saved ->
+                new Surplus.Account(
+                    saved.text("setting"),
+                    saved.decimal("value").orElse(0),
+                    saved.decimal("advised").orElse(saved.decimal("value").orElse(0)),
+                    saved.decimal("replicaHours").orElse(0),
+                    Instant.parse(saved.text("since"))))
             .toList());
   }
 

@@ -77,12 +77,11 @@ final class Assistant {
         setup.cluster().podAutoscalers(resource.target()).stream()
             .findFirst()
             .filter(one -> one.owner().isEmpty())
-            .orElseThrow(
-                () ->
-                    new NotReady(
-                        Reason.NO_AUTOSCALER,
-                        "no HPA and no ScaledObject is known for %s: create one, or set the mode to serve"
-                            .formatted(resource.target())));
+            .orElseThrow(() ->
+                new NotReady(
+                    Reason.NO_AUTOSCALER,
+                    "no HPA and no ScaledObject is known for %s: create one, or set the mode to serve"
+                        .formatted(resource.target())));
     // A write that an admission webhook has undone makes no new version.
     if (scaler.version().equals(overwrittenVersion)
         && Duration.between(writtenAt, now).abs().compareTo(Conflicts.QUIET_LIMIT) < 0) {
@@ -245,9 +244,8 @@ final class Assistant {
       surplus =
           new Surplus(
               surplus.accounts().stream()
-                  .filter(
-                      one ->
-                          !one.setting().startsWith(TARGET_OF) || targets.contains(one.setting()))
+                  .filter(one ->
+                      !one.setting().startsWith(TARGET_OF) || targets.contains(one.setting()))
                   .toList());
     }
   }
@@ -270,13 +268,12 @@ final class Assistant {
             // While pods start or are replaced, a mean over them tells nothing of a target.
             .filter(any -> workload.running() == workload.replicas() && !workload.rollingOut())
             .filter(metric -> metric.current().isPresent())
-            .map(
-                metric ->
-                    new Surplus.Metric(
-                        metric.name(),
-                        metric.target(),
-                        metric.current().getAsDouble(),
-                        full(metric, workload.size())))
+            .map(metric ->
+                new Surplus.Metric(
+                    metric.name(),
+                    metric.target(),
+                    metric.current().getAsDouble(),
+                    full(metric, workload.size())))
             .toList());
   }
 

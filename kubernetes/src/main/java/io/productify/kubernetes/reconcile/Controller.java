@@ -89,10 +89,8 @@ public final class Controller {
     if (!targets.isEmpty() && isSwitchedOff()) {
       targets.forEach(target -> threads.execute(() -> giveBack(target)));
     }
-    reconcilers.forEach(
-        (name, reconciler) ->
-            threads.execute(
-                () -> setup.cluster().autoscaler(name).ifPresent(reconciler::reportStop)));
+    reconcilers.forEach((name, reconciler) ->
+        threads.execute(() -> setup.cluster().autoscaler(name).ifPresent(reconciler::reportStop)));
     threads.shutdown();
     threads.awaitTermination(FAREWELL_LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     threads.shutdownNow();

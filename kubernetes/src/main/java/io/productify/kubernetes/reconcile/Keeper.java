@@ -100,11 +100,10 @@ final class Keeper {
   /** Returns those of a workload and its autoscaler. Users of Flagger set them on the canary. */
   private Stream<Wishes> wishes(Target target) {
     return Stream.concat(cluster.canaryOf(target).stream(), Stream.of(target))
-        .flatMap(
-            one ->
-                Stream.concat(
-                    Stream.of(cluster.wishes(one)),
-                    cluster.podAutoscalers(one).stream().limit(1).map(PodAutoscaler::wishes)));
+        .flatMap(one ->
+            Stream.concat(
+                Stream.of(cluster.wishes(one)),
+                cluster.podAutoscalers(one).stream().limit(1).map(PodAutoscaler::wishes)));
   }
 
   private void keepResource(Target target) {
@@ -119,10 +118,8 @@ final class Keeper {
     Optional<LabelledSpec> wanted =
         scaler
             .filter(any -> own.size() == resources.size() && !cluster.isCanary(target))
-            .flatMap(
-                one ->
-                    LabelledSpec.of(
-                        one, wishes(target).toList(), cluster.wishes(target.namespace())));
+            .flatMap(one ->
+                LabelledSpec.of(one, wishes(target).toList(), cluster.wishes(target.namespace())));
     Optional<String> unread = cluster.unread(target);
     if (unread.isPresent() && (wanted.isPresent() || !own.isEmpty())) {
       throw new Failure("not all labels are known, so nothing changes: " + unread.get());
@@ -167,9 +164,8 @@ final class Keeper {
   /** A resource keeps its load while the optimizer cannot name one, and a new one waits. */
   private ChosenLoad load(Target target, Optional<Autoscaler> present) {
     Optional<ChosenLoad> known =
-        present.map(
-            one ->
-                new ChosenLoad(one.spec().text("load/name"), one.spec().text("load/matchers"), ""));
+        present.map(one ->
+            new ChosenLoad(one.spec().text("load/name"), one.spec().text("load/matchers"), ""));
     Long before = askedInInterval.put(target, interval());
     if (known.isPresent() && Long.valueOf(interval()).equals(before)) {
       return known.get();

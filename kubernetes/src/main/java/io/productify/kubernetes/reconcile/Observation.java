@@ -24,13 +24,12 @@ record Observation(
   static Optional<Observation> of(Json status) {
     return Optional.of(status.at("observation"))
         .filter(saved -> saved.has("since"))
-        .map(
-            saved ->
-                new Observation(
-                    Instant.parse(saved.text("since")),
-                    saved.decimal("replicaHours").orElse(0),
-                    saved.decimal("recommendedReplicaHours").orElse(0),
-                    OptionalInt.empty()));
+        .map(saved ->
+            new Observation(
+                Instant.parse(saved.text("since")),
+                saved.decimal("replicaHours").orElse(0),
+                saved.decimal("recommendedReplicaHours").orElse(0),
+                OptionalInt.empty()));
   }
 
   /** Returns the account after a time in which the workload had a count. */

@@ -48,25 +48,23 @@ final class Observer {
     Plan given = decision.plan();
     decision
         .recommended()
-        .ifPresent(
-            wanted -> {
-              Plan plan =
-                  new Plan(
-                      List.of(wanted),
-                      given.stepSeconds(),
-                      false,
-                      false,
-                      Optional.empty(),
-                      given.origin());
-              int before = state.desired().orElse(Math.max(1, current));
-              Result result =
-                  follower.follow(
-                      state.keeping(plan, now), Workload.setTo(before, before), "", now);
-              state =
-                  result.count() == before
-                      ? result.next()
-                      : follower.applied(result.next(), result.count(), now);
-              account = account.recommending(OptionalInt.of(result.count()));
-            });
+        .ifPresent(wanted -> {
+          Plan plan =
+              new Plan(
+                  List.of(wanted),
+                  given.stepSeconds(),
+                  false,
+                  false,
+                  Optional.empty(),
+                  given.origin());
+          int before = state.desired().orElse(Math.max(1, current));
+          Result result =
+              follower.follow(state.keeping(plan, now), Workload.setTo(before, before), "", now);
+          state =
+              result.count() == before
+                  ? result.next()
+                  : follower.applied(result.next(), result.count(), now);
+          account = account.recommending(OptionalInt.of(result.count()));
+        });
   }
 }

@@ -92,13 +92,10 @@ record PlanRequest(
       Map<String, Object> eligible = new TreeMap<>();
       nodes
           .get()
-          .forEach(
-              node ->
-                  eligible.put(
-                      node.name(),
-                      Map.of(
-                          "schedulable",
-                          resource.selects(node) && workload.pods().tolerate(node))));
+          .forEach(node ->
+              eligible.put(
+                  node.name(),
+                  Map.of("schedulable", resource.selects(node) && workload.pods().tolerate(node))));
       body.put("nodes", eligible);
     }
     return Json.of(body);
@@ -121,12 +118,11 @@ record PlanRequest(
             "nodeShare/percentageOfNodesToUse",
             "node_min_servers",
             "nodeShare/minServers")
-        .forEach(
-            (key, path) -> {
-              if (spec.has(path)) {
-                overrides.put(key, spec.at(path).tree());
-              }
-            });
+        .forEach((key, path) -> {
+          if (spec.has(path)) {
+            overrides.put(key, spec.at(path).tree());
+          }
+        });
     if (!resource.followsLoad()) {
       overrides.putAll(Map.of("max_scale_up", NO_RAMP, "max_scale_down", NO_RAMP));
     }

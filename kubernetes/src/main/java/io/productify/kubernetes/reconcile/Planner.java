@@ -183,13 +183,11 @@ public final class Planner {
     return new NotReady(
         Reason.INVALID_SPEC,
         refusal.violations().entrySet().stream()
-            .map(
-                wrong ->
-                    FIELDS.getOrDefault(
-                            wrong.getKey(),
-                            wrong.getKey().replace("overrides.", "load.parameters."))
-                        + " "
-                        + wrong.getValue().split(", known are", 2)[0])
+            .map(wrong ->
+                FIELDS.getOrDefault(
+                        wrong.getKey(), wrong.getKey().replace("overrides.", "load.parameters."))
+                    + " "
+                    + wrong.getValue().split(", known are", 2)[0])
             .collect(Collectors.joining("; ")));
   }
 

@@ -180,11 +180,10 @@ final class Reconciler {
     // An HPA leaves a workload at 0 alone, whatever its minimum.
     boolean stopped =
         pass.assisted()
-            .map(
-                scaler ->
-                    !scaler.isScaledObject()
-                        && pass.workload().replicas() == 0
-                        && scaler.minimum().own() > 0)
+            .map(scaler ->
+                !scaler.isScaledObject()
+                    && pass.workload().replicas() == 0
+                    && scaler.minimum().own() > 0)
             .orElseGet(() -> pass.follower().suspension(state, pass.seen()).isPresent());
     if (!pass.standsBy() && stopped) {
       throw new NotReady(
@@ -239,10 +238,9 @@ final class Reconciler {
     if (failure.isPresent() && observer.isPresent()) {
       throw failure.get();
     }
-    observer.ifPresent(
-        one ->
-            one.follow(
-                pass.follower(), decision.orElseThrow(), pass.workload().replicas(), pass.now()));
+    observer.ifPresent(one ->
+        one.follow(
+            pass.follower(), decision.orElseThrow(), pass.workload().replicas(), pass.now()));
     return Statuses.standingBy(pass, state.desired(), decision, failure);
   }
 
@@ -338,17 +336,15 @@ final class Reconciler {
 
   private Status status(Pass pass, Result result, Optional<NotReady> failure) {
     return failure
-        .map(
-            cause ->
-                Statuses.notReady(
-                    pass.resource(), Optional.of(pass.workload()), state.desired(), cause))
-        .orElseGet(
-            () ->
-                Statuses.planned(
-                    pass.resource(),
-                    pass.workload(),
-                    result.with(state),
-                    answers.newest().orElseThrow()));
+        .map(cause ->
+            Statuses.notReady(
+                pass.resource(), Optional.of(pass.workload()), state.desired(), cause))
+        .orElseGet(() ->
+            Statuses.planned(
+                pass.resource(),
+                pass.workload(),
+                result.with(state),
+                answers.newest().orElseThrow()));
   }
 
   private void write(Pass pass, int count) {

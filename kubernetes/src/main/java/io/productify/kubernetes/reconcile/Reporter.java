@@ -40,11 +40,10 @@ final class Reporter {
   /** A missing plan counts against it, also where the condition leaves that out. */
   boolean isReady() {
     return written.list("conditions").stream()
-        .anyMatch(
-            one ->
-                one.text("type").equals(Status.READY)
-                    && one.text("status").equals("True")
-                    && !NotReady.Reason.isMissingPlan(one.text("reason")));
+        .anyMatch(one ->
+            one.text("type").equals(Status.READY)
+                && one.text("status").equals("True")
+                && !NotReady.Reason.isMissingPlan(one.text("reason")));
   }
 
   /** Writes a status if it has changed, and makes an event of each warning that begins. */
@@ -90,11 +89,10 @@ final class Reporter {
   void restored(Pass pass, int count) {
     String why =
         pass.assisted()
-            .map(
-                scaler ->
-                    count > scaler.minimum().own()
-                        ? "something else had lowered it; yours is " + scaler.minimum().own()
-                        : "that is your own")
+            .map(scaler ->
+                count > scaler.minimum().own()
+                    ? "something else had lowered it; yours is " + scaler.minimum().own()
+                    : "that is your own")
             .orElse("something else had lowered the count; leave replicas out of the manifest");
     record(
         pass.resource(),
@@ -144,16 +142,15 @@ final class Reporter {
 
   /** Reports the outcome of the last scale, as soon as it is known. */
   void follow(Workload workload) {
-    open.ifPresent(
-        order -> {
-          if (workload.replicas() != order.asked()) {
-            close(order, workload, "the count was changed again");
-          } else if (workload.running() == workload.replicas()) {
-            close(order, workload, "");
-          } else {
-            workload.pods().obstacle().ifPresent(cause -> close(order, workload, cause.message()));
-          }
-        });
+    open.ifPresent(order -> {
+      if (workload.replicas() != order.asked()) {
+        close(order, workload, "the count was changed again");
+      } else if (workload.running() == workload.replicas()) {
+        close(order, workload, "");
+      } else {
+        workload.pods().obstacle().ifPresent(cause -> close(order, workload, cause.message()));
+      }
+    });
   }
 
   private void close(Order order, Workload workload, String error) {

@@ -205,11 +205,10 @@ record Status(
   Status readyWithoutPlan() {
     List<Condition> lenient =
         conditions.stream()
-            .map(
-                one ->
-                    one.type.equals(READY) && NotReady.Reason.isMissingPlan(one.reason)
-                        ? new Condition(READY, true, one.reason, one.message)
-                        : one)
+            .map(one ->
+                one.type.equals(READY) && NotReady.Reason.isMissingPlan(one.reason)
+                    ? new Condition(READY, true, one.reason, one.message)
+                    : one)
             .toList();
     return new Status(
         generation, current, desired, reason, figures, scaling, lenient, observation, assistance);
@@ -247,16 +246,14 @@ record Status(
     figures.cores().ifPresent(used -> body.put("cpuCores", used));
     figures.cpuPercent().ifPresent(used -> body.put("cpuPercent", Math.round(used)));
     scaling.ifPresent(state -> body.put("scaling", state.body()));
-    observation.ifPresent(
-        account -> {
-          body.put("observation", account.inStatus());
-          account.recommended().ifPresent(count -> body.put("recommendedReplicas", count));
-        });
-    assistance.ifPresent(
-        state -> {
-          body.put("assist", state.inStatus());
-          state.look().ifPresent(look -> body.put("recommendedReplicas", look.need().replicas()));
-        });
+    observation.ifPresent(account -> {
+      body.put("observation", account.inStatus());
+      account.recommended().ifPresent(count -> body.put("recommendedReplicas", count));
+    });
+    assistance.ifPresent(state -> {
+      body.put("assist", state.inStatus());
+      state.look().ifPresent(look -> body.put("recommendedReplicas", look.need().replicas()));
+    });
     body.put(HEARTBEAT, now.truncatedTo(ChronoUnit.SECONDS).toString());
     body.put("conditions", conditions.stream().map(one -> body(one, before, now)).toList());
     return Json.of(body);
@@ -278,10 +275,9 @@ record Status(
 
   private static Optional<Json> like(Condition condition, Json written) {
     return written.list("conditions").stream()
-        .filter(
-            old ->
-                old.text("type").equals(condition.type())
-                    && old.text("status").equals(condition.status()))
+        .filter(old ->
+            old.text("type").equals(condition.type())
+                && old.text("status").equals(condition.status()))
         .findAny();
   }
 
@@ -290,9 +286,8 @@ record Status(
     Set<String> reasons = new HashSet<>();
     return conditions.stream()
         .filter(one -> one.isWarning() && reasons.add(one.reason()))
-        .filter(
-            one ->
-                like(one, written).filter(old -> old.text("reason").equals(one.reason())).isEmpty())
+        .filter(one ->
+            like(one, written).filter(old -> old.text("reason").equals(one.reason())).isEmpty())
         .toList();
   }
 

@@ -51,13 +51,12 @@ final class Statuses {
     Status.Condition ready =
         pass.pause()
             .map(pause -> new Status.Condition(Status.READY, true, pause.reason(), pause.message()))
-            .orElseGet(
-                () ->
-                    new Status.Condition(
-                        Status.READY,
-                        true,
-                        "Observing",
-                        "no count is changed until the mode is assist or serve"));
+            .orElseGet(() ->
+                new Status.Condition(
+                    Status.READY,
+                    true,
+                    "Observing",
+                    "no count is changed until the mode is assist or serve"));
     return new Status(
         resource.generation(),
         OptionalInt.of(pass.workload().running()),
@@ -69,9 +68,8 @@ final class Statuses {
             ready,
             pass.pause()
                 .filter(pause -> pause.reason().equals(Assistant.CONTESTED))
-                .map(
-                    pause ->
-                        new Status.Condition(Status.LIMITED, true, pause.reason(), pause.message()))
+                .map(pause ->
+                    new Status.Condition(Status.LIMITED, true, pause.reason(), pause.message()))
                 .orElseGet(() -> limit(resource, pass.workload(), false)),
             failure.map(cause -> condition(Status.PLANNED, false, cause)).orElse(HAS_PLAN)));
   }
@@ -130,21 +128,20 @@ final class Statuses {
   private static Status.Condition limit(
       Autoscaler resource, Workload workload, boolean heldByRollout) {
     return obstacle(workload)
-        .orElseGet(
-            () ->
-                heldByRollout
-                    ? new Status.Condition(
-                        Status.LIMITED,
-                        true,
-                        "Rollout",
-                        "no replica is removed until the rollout of "
-                            + resource.target()
-                            + " has ended")
-                    : new Status.Condition(
-                        Status.LIMITED,
-                        false,
-                        "NotLimited",
-                        "nothing in the cluster holds the count back"));
+        .orElseGet(() ->
+            heldByRollout
+                ? new Status.Condition(
+                    Status.LIMITED,
+                    true,
+                    "Rollout",
+                    "no replica is removed until the rollout of "
+                        + resource.target()
+                        + " has ended")
+                : new Status.Condition(
+                    Status.LIMITED,
+                    false,
+                    "NotLimited",
+                    "nothing in the cluster holds the count back"));
   }
 
   private static Optional<Status.Condition> obstacle(Workload workload) {

@@ -45,17 +45,16 @@ public final class Manifests {
         object.tree() instanceof JsonObject given ? given.deepCopy() : new JsonObject();
     patch
         .fields()
-        .forEach(
-            (name, value) -> {
-              if (value.tree().isJsonNull()) {
-                merged.remove(name);
-              } else {
-                merged.add(
-                    name,
-                    patched(new Json(merged.has(name) ? merged.get(name) : new JsonObject()), value)
-                        .tree());
-              }
-            });
+        .forEach((name, value) -> {
+          if (value.tree().isJsonNull()) {
+            merged.remove(name);
+          } else {
+            merged.add(
+                name,
+                patched(new Json(merged.has(name) ? merged.get(name) : new JsonObject()), value)
+                    .tree());
+          }
+        });
     return new Json(merged);
   }
 }

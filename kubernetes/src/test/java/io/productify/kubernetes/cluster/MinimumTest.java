@@ -99,8 +99,8 @@ class MinimumTest {
         patched(
             HPA,
             """
-      {spec: {minReplicas: 7}, metadata: {annotations: {'productify.io/own-minimum': '2', 'productify.io/last-write': '{"applied":"2","minimum":7}'}}}
-      """);
+            {spec: {minReplicas: 7}, metadata: {annotations: {'productify.io/own-minimum': '2', 'productify.io/last-write': '{"applied":"2","minimum":7}'}}}
+            """);
 
     assertThat(Manifests.restored(released)).isEqualTo(HPA);
     assertThat(own(Manifests.withMinimum(released, 9).with("spec/minReplicas", 7))).isEqualTo(2);

@@ -67,11 +67,9 @@ class ReleasedNamesTest {
             .readTree(yaml)
             .at("/spec/versions")
             .valueStream()
-            .flatMap(
-                version ->
-                    fields(
-                        version.path("name").asString() + " ",
-                        version.at("/schema/openAPIV3Schema"))));
+            .flatMap(version ->
+                fields(
+                    version.path("name").asString() + " ", version.at("/schema/openAPIV3Schema"))));
   }
 
   private static String unrolled(MatchResult range) {

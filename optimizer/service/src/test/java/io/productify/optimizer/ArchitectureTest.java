@@ -235,11 +235,10 @@ class ArchitectureTest {
   @ArchTest
   static void everyPackageIsNullMarked(JavaClasses classes) {
     assertThat(classes.stream().map(JavaClass::getPackage).distinct())
-        .allSatisfy(
-            javaPackage ->
-                assertThat(javaPackage.isAnnotatedWith("org.jspecify.annotations.NullMarked"))
-                    .as(javaPackage.getName())
-                    .isTrue());
+        .allSatisfy(javaPackage ->
+            assertThat(javaPackage.isAnnotatedWith("org.jspecify.annotations.NullMarked"))
+                .as(javaPackage.getName())
+                .isTrue());
   }
 
   @ArchTest

@@ -34,9 +34,8 @@ public record GroupStatus(
       return Optional.of(
           "Nomad's scheduler, until it has placed all replicas (see nomad job status)");
     }
-    return deployment.or(
-        () ->
-            Optional.of("the policy's max of %d, until it is raised".formatted(max))
-                .filter(any -> refused && desired >= max));
+    return deployment.or(() ->
+        Optional.of("the policy's max of %d, until it is raised".formatted(max))
+            .filter(any -> refused && desired >= max));
   }
 }

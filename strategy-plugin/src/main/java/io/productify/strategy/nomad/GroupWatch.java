@@ -87,10 +87,9 @@ final class GroupWatch {
             ? Optional.of("the job's deployment, until it is healthy, promoted or failed")
             : active.map(GroupWatch::words);
     boolean unplaced =
-        last.filter(
-                before ->
-                    scale.placed < Math.min(before.desired, scale.desired)
-                        && before.placed < before.desired)
+        last.filter(before ->
+                scale.placed < Math.min(before.desired, scale.desired)
+                    && before.placed < before.desired)
             .isPresent();
     boolean changed =
         told.filter(
@@ -111,14 +110,12 @@ final class GroupWatch {
   private void noteNewVersion(Scale scale, Moment now) {
     last.filter(
             before -> before.jobIndex != scale.jobIndex || before.orderIndex != scale.orderIndex)
-        .ifPresent(
-            before -> {
-              boolean ends = before.isDeploying() || isWithin(UNSEEN_ROLLOUT, registered, now);
-              boolean begins =
-                  before.orderIndex == scale.orderIndex
-                      && (!ends || before.desired != scale.desired);
-              registered = Optional.of(now).filter(any -> begins);
-            });
+        .ifPresent(before -> {
+          boolean ends = before.isDeploying() || isWithin(UNSEEN_ROLLOUT, registered, now);
+          boolean begins =
+              before.orderIndex == scale.orderIndex && (!ends || before.desired != scale.desired);
+          registered = Optional.of(now).filter(any -> begins);
+        });
   }
 
   private static boolean isWithin(Duration time, Optional<Moment> event, Moment now) {
@@ -173,11 +170,10 @@ final class GroupWatch {
   private static String words(Json deployment) {
     boolean awaitsPromotion =
         deployment.at("TaskGroups").fields().values().stream()
-            .anyMatch(
-                group ->
-                    group.number("DesiredCanaries") > 0
-                        && !group.is("Promoted")
-                        && !group.is("AutoPromote"));
+            .anyMatch(group ->
+                group.number("DesiredCanaries") > 0
+                    && !group.is("Promoted")
+                    && !group.is("AutoPromote"));
     String end =
         switch (deployment.text("Status")) {
           case "paused" -> "it is resumed or failed";

@@ -77,15 +77,13 @@ public final class NomadGroups implements TaskGroups {
         .namedGroup()
         .filter(any -> found.isEmpty())
         .map(name -> new ScalingPolicies.Target(name, Limits.NO_MAX))
-        .orElseThrow(
-            () ->
-                policies
-                    .failure()
-                    .orElseGet(
-                        () ->
-                            new Failure(
-                                "the check of %s is found in %d jobs: set namespace, job and group in its strategy block"
-                                    .formatted(identity.application().name(), found.size()))));
+        .orElseThrow(() ->
+            policies
+                .failure()
+                .orElseGet(() ->
+                    new Failure(
+                        "the check of %s is found in %d jobs: set namespace, job and group in its strategy block"
+                            .formatted(identity.application().name(), found.size()))));
   }
 
   private synchronized GroupWatch watchOf(CheckIdentity identity, GroupName name) {

@@ -170,13 +170,11 @@ final class ScalingPolicies {
   private static Policy parse(Stub stub, Json policy) {
     Set<Key> checks = new HashSet<>();
     blocks(policy.at("Policy/check"))
-        .forEach(
-            (label, check) ->
-                blocks(check.at("strategy"))
-                    .values()
-                    .forEach(
-                        strategy ->
-                            checks.add(Key.of(label, check.text("query"), strategy.texts()))));
+        .forEach((label, check) ->
+            blocks(check.at("strategy"))
+                .values()
+                .forEach(
+                    strategy -> checks.add(Key.of(label, check.text("query"), strategy.texts()))));
     return new Policy(
         stub.modifyIndex,
         new Target(stub.name, (int) Math.min(Limits.NO_MAX, policy.number("Max"))),

@@ -99,13 +99,12 @@ public final class CheckStates {
     var unused =
         reply
             .exceptionally(Failed::of)
-            .thenAccept(
-                given -> {
-                  if (given instanceof Planned) {
-                    countPlanFrom(request.config().optimizerOrigin());
-                  }
-                  settle(identity, given, now().since(asked.nanos()).compareTo(deadline) > 0);
-                });
+            .thenAccept(given -> {
+              if (given instanceof Planned) {
+                countPlanFrom(request.config().optimizerOrigin());
+              }
+              settle(identity, given, now().since(asked.nanos()).compareTo(deadline) > 0);
+            });
     return answer;
   }
 

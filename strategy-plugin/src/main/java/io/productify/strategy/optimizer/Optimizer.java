@@ -18,12 +18,11 @@ public interface Optimizer {
     return request -> {
       long start = System.nanoTime();
       return request(request)
-          .whenComplete(
-              (reply, fault) -> {
-                String outcome = reply instanceof Failed failed ? failed.kind().label() : "planned";
-                Duration took = Duration.ofNanos(System.nanoTime() - start);
-                meter.get().asked(fault == null ? outcome : "fault", took);
-              });
+          .whenComplete((reply, fault) -> {
+            String outcome = reply instanceof Failed failed ? failed.kind().label() : "planned";
+            Duration took = Duration.ofNanos(System.nanoTime() - start);
+            meter.get().asked(fault == null ? outcome : "fault", took);
+          });
     };
   }
 }

@@ -154,12 +154,11 @@ public final class OptimizerLanes {
         CompletableFuture.completedFuture((Executor) lane)
             .thenCompose(entry.exchange())
             .exceptionally(Failed::of)
-            .thenAccept(
-                reply -> {
-                  lane.ended();
-                  startRequests();
-                  entry.reply().complete(reply);
-                });
+            .thenAccept(reply -> {
+              lane.ended();
+              startRequests();
+              entry.reply().complete(reply);
+            });
   }
 
   private static Thread daemon(Runnable work) {

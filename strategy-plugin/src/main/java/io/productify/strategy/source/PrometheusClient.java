@@ -63,11 +63,10 @@ record PrometheusClient(SourceConfig config, Supplier<HttpClient> http) {
     return exchange
         .copy()
         .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-        .exceptionally(
-            fault -> {
-              exchange.cancel(true);
-              throw new QueryFailedException("Prometheus at " + config.address() + words(fault));
-            })
+        .exceptionally(fault -> {
+          exchange.cancel(true);
+          throw new QueryFailedException("Prometheus at " + config.address() + words(fault));
+        })
         .thenApply(response -> QueryJson.samples(response.statusCode(), response.body()));
   }
 

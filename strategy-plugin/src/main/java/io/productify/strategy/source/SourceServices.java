@@ -130,15 +130,14 @@ public final class SourceServices {
           client
               .query(request.getQuery(), from, to)
               .thenApply(SourceServices::response)
-              .whenComplete(
-                  (response, fault) -> {
-                    if (fault == null) {
-                      call.onNext(response);
-                      call.onCompleted();
-                    } else {
-                      fail(call, Status.UNKNOWN, words(fault));
-                    }
-                  });
+              .whenComplete((response, fault) -> {
+                if (fault == null) {
+                  call.onNext(response);
+                  call.onCompleted();
+                } else {
+                  fail(call, Status.UNKNOWN, words(fault));
+                }
+              });
     }
   }
 

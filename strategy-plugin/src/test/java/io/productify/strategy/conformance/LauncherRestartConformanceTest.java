@@ -212,9 +212,8 @@ class LauncherRestartConformanceTest {
                   .toList();
       Await.until("the third death", () -> deaths.get().size() == 3);
       assertThat(deaths.get())
-          .extracting(
-              line ->
-                  JsonParser.parseString(line).getAsJsonObject().get("delay_seconds").getAsString())
+          .extracting(line ->
+              JsonParser.parseString(line).getAsJsonObject().get("delay_seconds").getAsString())
           .containsExactly("0", "1", "0");
     }
   }

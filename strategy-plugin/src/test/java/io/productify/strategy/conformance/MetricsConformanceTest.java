@@ -174,11 +174,10 @@ class MetricsConformanceTest {
       assertThat(agent.run(block(optimizer.url()), 3, 42).getCount()).isEqualTo(10);
       List<String> log = agent.stopAndReadStderr();
       assertThat(log)
-          .anyMatch(
-              line ->
-                  line.contains("\"@level\":\"warn\"")
-                      && line.contains("metrics are not served: the port is taken")
-                      && line.contains("127.0.0.1:" + taken.getLocalPort()))
+          .anyMatch(line ->
+              line.contains("\"@level\":\"warn\"")
+                  && line.contains("metrics are not served: the port is taken")
+                  && line.contains("127.0.0.1:" + taken.getLocalPort()))
           .anyMatch(line -> line.contains("metrics are not served: its host is not known"));
     }
   }

@@ -240,15 +240,14 @@ class PluginConformanceTest {
       assertThat(log).anyMatch(line -> line.contains("no_such_key"));
       assertThat(log).noneMatch(line -> line.contains("secret") || line.contains("hidden"));
       assertThat(log)
-          .allSatisfy(
-              line -> {
-                JsonObject entry = JsonParser.parseString(line).getAsJsonObject();
-                assertThat(entry.get("@level").getAsString())
-                    .isIn("trace", "debug", "info", "warn", "error");
-                assertThat(entry.get("@message").getAsJsonPrimitive().isString()).isTrue();
-                assertThat(entry.get("@timestamp").getAsString())
-                    .matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{6}Z");
-              });
+          .allSatisfy(line -> {
+            JsonObject entry = JsonParser.parseString(line).getAsJsonObject();
+            assertThat(entry.get("@level").getAsString())
+                .isIn("trace", "debug", "info", "warn", "error");
+            assertThat(entry.get("@message").getAsJsonPrimitive().isString()).isTrue();
+            assertThat(entry.get("@timestamp").getAsString())
+                .matches("\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d\\.\\d{6}Z");
+          });
     }
   }
 

@@ -105,14 +105,13 @@ class HealthProbeTest {
       }
       blocking.entered.await();
       CompletableFuture<Boolean> serving =
-          CompletableFuture.supplyAsync(
-              () -> {
-                try {
-                  return new HealthProbe(address()).isServing();
-                } catch (IOException e) {
-                  throw new IllegalStateException(e);
-                }
-              });
+          CompletableFuture.supplyAsync(() -> {
+            try {
+              return new HealthProbe(address()).isServing();
+            } catch (IOException e) {
+              throw new IllegalStateException(e);
+            }
+          });
 
       assertThat(serving.completeOnTimeout(false, 300, TimeUnit.MILLISECONDS).get()).isFalse();
       blocking.goOn.countDown();

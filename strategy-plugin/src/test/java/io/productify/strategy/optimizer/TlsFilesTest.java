@@ -95,10 +95,9 @@ class TlsFilesTest {
       PlanReply other = ask(optimizer, tls(server, ecClient.certFile(), ecClient.keyFile()));
 
       assertThat(List.of(none, other))
-          .allSatisfy(
-              reply ->
-                  assertThat(((Failed) reply).words())
-                      .isEqualTo("optimizer closed the connection without a response"));
+          .allSatisfy(reply ->
+              assertThat(((Failed) reply).words())
+                  .isEqualTo("optimizer closed the connection without a response"));
       assertThat(optimizer.requests()).isEmpty();
     }
   }

@@ -114,15 +114,14 @@ class AgentConfigParserTest {
 
   @Test
   void namesEveryMistakeAtOnceAndNeverTheToken() {
-    assertThatThrownBy(
-            () ->
-                parser.parse(
-                    Map.of(
-                        "optimizer_url", "nonsense",
-                        "optimizer_token", "two words",
-                        "log_level", "loud",
-                        "optimizer_allow_insecure", "yes",
-                        "optimizer_ca_file", "/nowhere/ca.pem")))
+    assertThatThrownBy(() ->
+            parser.parse(
+                Map.of(
+                    "optimizer_url", "nonsense",
+                    "optimizer_token", "two words",
+                    "log_level", "loud",
+                    "optimizer_allow_insecure", "yes",
+                    "optimizer_ca_file", "/nowhere/ca.pem")))
         .hasMessageStartingWith("the agent's plugin configuration has 5 mistakes: ")
         .hasMessageContaining("log_level = \"loud\" must be")
         .hasMessageContaining("optimizer_allow_insecure = \"yes\" must be true or false")
@@ -161,10 +160,8 @@ class AgentConfigParserTest {
           .hasMessageContaining(
               "optimizer_client_cert and optimizer_client_key must be set together");
     }
-    assertThatThrownBy(
-            () ->
-                parser.parse(
-                    Map.of("optimizer_client_cert", cert, "optimizer_client_key", "relative")))
+    assertThatThrownBy(() ->
+            parser.parse(Map.of("optimizer_client_cert", cert, "optimizer_client_key", "relative")))
         .hasMessageContaining("has a mistake: optimizer_client_key = \"relative\" must be");
   }
 

@@ -68,17 +68,15 @@ record Finding(String part, String state, String text) {
   /** Names the optimizers of a stack that was deployed without a time zone. */
   static List<Finding> ofTimeZone(List<Service> services) {
     return services.stream()
-        .filter(
-            service ->
-                service.spec().list("TaskTemplate/ContainerSpec/Env").stream()
-                    .anyMatch(variable -> variable.text().equals("OPTIMIZER_TIMEZONE=")))
-        .map(
-            optimizer ->
-                new Finding(
-                    "time zone",
-                    HINT,
-                    optimizer.name()
-                        + " has none, so daily patterns are an hour off after the clocks change: deploy its stack with TIMEZONE, such as Europe/Berlin or UTC"))
+        .filter(service ->
+            service.spec().list("TaskTemplate/ContainerSpec/Env").stream()
+                .anyMatch(variable -> variable.text().equals("OPTIMIZER_TIMEZONE=")))
+        .map(optimizer ->
+            new Finding(
+                "time zone",
+                HINT,
+                optimizer.name()
+                    + " has none, so daily patterns are an hour off after the clocks change: deploy its stack with TIMEZONE, such as Europe/Berlin or UTC"))
         .toList();
   }
 
@@ -88,15 +86,12 @@ record Finding(String part, String state, String text) {
 
   private static List<Finding> blockers(Json rules) {
     return rules.list("scale_down_blockers").stream()
-        .map(
-            one ->
-                new Finding(
-                    "removal",
-                    one.is("missing") ? MISSING : HINT,
-                    "even with an idle CPU no replica is removed: "
-                        + one.text("reason")
-                            .replace(": no removal", "")
-                            .replace("no removal: ", "")))
+        .map(one ->
+            new Finding(
+                "removal",
+                one.is("missing") ? MISSING : HINT,
+                "even with an idle CPU no replica is removed: "
+                    + one.text("reason").replace(": no removal", "").replace("no removal: ", "")))
         .toList();
   }
 

@@ -61,16 +61,14 @@ final class Hooks {
 
   void cycled(Optional<Cluster> read, Duration time) {
     dockerUp = read.isPresent();
-    read.ifPresent(
-        cluster ->
-            moves = cluster.nodes().stream().flatMap(node -> Move.notedOn(node).stream()).count());
-    read.ifPresent(
-        cluster ->
-            warnings =
-                Stream.concat(
-                        Variables.warnings().stream(),
-                        cluster.services().stream().flatMap(this::warningsOf))
-                    .toList());
+    read.ifPresent(cluster ->
+        moves = cluster.nodes().stream().flatMap(node -> Move.notedOn(node).stream()).count());
+    read.ifPresent(cluster ->
+        warnings =
+            Stream.concat(
+                    Variables.warnings().stream(),
+                    cluster.services().stream().flatMap(this::warningsOf))
+                .toList());
     cycle = time;
     cycledNanos = System.nanoTime();
   }
@@ -78,9 +76,8 @@ final class Hooks {
   /** The route needs no token, so it shows no value of a label. */
   private Stream<String> warningsOf(Service service) {
     return loop.ignoredLabels(service).keySet().stream()
-        .map(
-            label ->
-                "%s: %s is ignored; swarmctl doctor says why".formatted(service.name(), label));
+        .map(label ->
+            "%s: %s is ignored; swarmctl doctor says why".formatted(service.name(), label));
   }
 
   HttpServer listen(InetSocketAddress socket, Duration interval) {
@@ -194,11 +191,10 @@ final class Hooks {
   private static boolean presents(HttpExchange exchange, String expected) {
     String given =
         parameter(exchange, "secret")
-            .orElseGet(
-                () ->
-                    Objects.requireNonNullElse(
-                            exchange.getRequestHeaders().getFirst("Authorization"), "")
-                        .replaceFirst("^Bearer ", ""));
+            .orElseGet(() ->
+                Objects.requireNonNullElse(
+                        exchange.getRequestHeaders().getFirst("Authorization"), "")
+                    .replaceFirst("^Bearer ", ""));
     return !expected.isEmpty()
         && MessageDigest.isEqual(
             expected.getBytes(StandardCharsets.UTF_8), given.getBytes(StandardCharsets.UTF_8));
@@ -241,15 +237,14 @@ final class Hooks {
 
   private String gauge(String name, String help, ToIntFunction<Row> value) {
     return loop.rows().stream()
-        .map(
-            row ->
-                "swarmctl_"
-                    + name
-                    + "{service=\""
-                    + row.service()
-                    + "\"} "
-                    + value.applyAsInt(row)
-                    + "\n")
+        .map(row ->
+            "swarmctl_"
+                + name
+                + "{service=\""
+                + row.service()
+                + "\"} "
+                + value.applyAsInt(row)
+                + "\n")
         .collect(Collectors.joining("", head(name, help), ""));
   }
 

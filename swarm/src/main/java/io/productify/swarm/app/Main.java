@@ -55,13 +55,12 @@ public final class Main {
         new CommandLine(new Main())
             .setParameterExceptionHandler(
                 (wrong, given) -> fail(2, wrong.getMessage() + " (see --help)"))
-            .setExecutionExceptionHandler(
-                (thrown, command, parsed) ->
-                    fail(
-                        1,
-                        thrown instanceof RuntimeException unchecked
-                            ? Failure.explain(unchecked)
-                            : thrown.toString()));
+            .setExecutionExceptionHandler((thrown, command, parsed) ->
+                fail(
+                    1,
+                    thrown instanceof RuntimeException unchecked
+                        ? Failure.explain(unchecked)
+                        : thrown.toString()));
     Variables.warnings()
         .forEach(text -> System.err.println("swarmctl: warning: " + Log.plain(text)));
     commands

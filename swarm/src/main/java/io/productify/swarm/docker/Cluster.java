@@ -121,11 +121,10 @@ public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes
   public List<Node> nodesFor(Service service) {
     List<Constraint> constraints = service.constraints();
     return nodes.stream()
-        .filter(
-            node ->
-                node.takesTasks()
-                    && service.runsOn(node)
-                    && constraints.stream().allMatch(constraint -> constraint.allows(node)))
+        .filter(node ->
+            node.takesTasks()
+                && service.runsOn(node)
+                && constraints.stream().allMatch(constraint -> constraint.allows(node)))
         .toList();
   }
 
@@ -156,14 +155,10 @@ public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes
         .stream()
             .filter(service::runsOn)
             .filter(node -> members.isEmpty() || node.size().roomFor(service.reservation()) > 0)
-            .anyMatch(
-                node ->
-                    constraints.stream()
-                        .allMatch(
-                            one ->
-                                one.namesPool()
-                                    ? one.value().equals(pool)
-                                    : one.allowsTwinOf(node)));
+            .anyMatch(node ->
+                constraints.stream()
+                    .allMatch(one ->
+                        one.namesPool() ? one.value().equals(pool) : one.allowsTwinOf(node)));
   }
 
   /** Returns the tasks that wait for room which a new machine of a pool would give. */
@@ -180,10 +175,9 @@ public record Cluster(List<Service> services, List<Task> tasks, List<Node> nodes
     return nodes.stream()
         .filter(
             node -> node.takesTasks() && !node.isManager() && node.anyLabel("pool").equals(pool))
-        .anyMatch(
-            node ->
-                tasksOn(node)
-                    .flatMap(task -> service(task.serviceId()).stream())
-                    .allMatch(service -> service.spec().has("Mode/Global")));
+        .anyMatch(node ->
+            tasksOn(node)
+                .flatMap(task -> service(task.serviceId()).stream())
+                .allMatch(service -> service.spec().has("Mode/Global")));
   }
 }

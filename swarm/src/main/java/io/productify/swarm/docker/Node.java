@@ -99,12 +99,11 @@ public record Node(
   /** Returns the labels of its engine, and above them those that a manager has set. */
   public Map<String, String> labels() {
     Map<String, String> labels = new TreeMap<>();
-    facts.forEach(
-        (key, value) -> {
-          if (key.startsWith("engine.labels.")) {
-            labels.put(key.substring("engine.labels.".length()), value);
-          }
-        });
+    facts.forEach((key, value) -> {
+      if (key.startsWith("engine.labels.")) {
+        labels.put(key.substring("engine.labels.".length()), value);
+      }
+    });
     labels.putAll(spec.texts("Labels"));
     return labels;
   }

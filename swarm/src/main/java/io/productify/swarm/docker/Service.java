@@ -112,9 +112,8 @@ public record Service(
     return (platforms.isEmpty() || platforms.stream().anyMatch(platform -> matches(platform, node)))
         && Stream.concat(
                 mounts()
-                    .map(
-                        mount ->
-                            Node.plugin("Volume", mount.text("VolumeOptions/DriverConfig/Name"))),
+                    .map(mount ->
+                        Node.plugin("Volume", mount.text("VolumeOptions/DriverConfig/Name"))),
                 Stream.of(Node.plugin("Log", spec.text("TaskTemplate/LogDriver/Name")))
                     .filter(driver -> listsLogDrivers))
             .allMatch(plugin -> NO_PLUGIN.contains(plugin) || node.plugins().contains(plugin));
@@ -166,9 +165,8 @@ public record Service(
   long mostPerNode() {
     boolean fixedPort =
         spec.list("EndpointSpec/Ports").stream()
-            .anyMatch(
-                port ->
-                    port.text("PublishMode").equals("host") && port.number("PublishedPort") > 0);
+            .anyMatch(port ->
+                port.text("PublishMode").equals("host") && port.number("PublishedPort") > 0);
     long most = fixedPort ? 1 : spec.number("TaskTemplate/Placement/MaxReplicas");
     return most > 0 ? most : Resources.UNLIMITED;
   }

@@ -52,17 +52,15 @@ final class Lease {
 
   /** Notes a new move, and pauses a node that is to be drained. */
   void begin() {
-    patiently(
-        () -> {
-          List<Node> nodes = docker.nodes();
-          Node node = of(nodes);
-          if (!isOurs(node)) {
-            requireAlone(nodes);
-            Node noted = renewed(node);
-            write(
-                node, move.drains() && !node.isDrained() ? noted.withAvailability("pause") : noted);
-          }
-        });
+    patiently(() -> {
+      List<Node> nodes = docker.nodes();
+      Node node = of(nodes);
+      if (!isOurs(node)) {
+        requireAlone(nodes);
+        Node noted = renewed(node);
+        write(node, move.drains() && !node.isDrained() ? noted.withAvailability("pause") : noted);
+      }
+    });
   }
 
   /** Takes over a note that has run out. Fails if another process has done so since it was read. */
@@ -75,11 +73,10 @@ final class Lease {
     for (Node node : nodes) {
       Move.notedOn(node)
           .filter(other -> !isOurs(node))
-          .ifPresent(
-              other -> {
-                throw new Failure(
-                    "another drain or rebalance is under way, or not undone: " + other.text());
-              });
+          .ifPresent(other -> {
+            throw new Failure(
+                "another drain or rebalance is under way, or not undone: " + other.text());
+          });
     }
   }
 
@@ -107,11 +104,10 @@ final class Lease {
   }
 
   void change(UnaryOperator<Node> change) {
-    patiently(
-        () -> {
-          Node node = ours(docker.nodes());
-          write(node, change.apply(renewed(node)));
-        });
+    patiently(() -> {
+      Node node = ours(docker.nodes());
+      write(node, change.apply(renewed(node)));
+    });
   }
 
   /** Removes the note, or leaves it to any process with the counts that are still raised. */
@@ -122,14 +118,13 @@ final class Lease {
             : Json.of(new Move(move.node(), move.drains(), move.availability(), left))
                 .with("until", time.now().getEpochSecond() - 1)
                 .toString();
-    patiently(
-        () -> {
-          Node node = of(docker.nodes());
-          // It is no longer ours after a write that only seemed to fail.
-          if (isOurs(node)) {
-            write(node, change.apply(node.withLabel(Move.LABEL, note)));
-          }
-        });
+    patiently(() -> {
+      Node node = of(docker.nodes());
+      // It is no longer ours after a write that only seemed to fail.
+      if (isOurs(node)) {
+        write(node, change.apply(node.withLabel(Move.LABEL, note)));
+      }
+    });
   }
 
   /** Repeats a step, which reads before it writes, until Docker takes it. */

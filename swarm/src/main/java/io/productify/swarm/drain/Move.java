@@ -113,21 +113,19 @@ public record Move(String node, boolean drains, String availability, List<Surge>
           counts.entrySet().stream().max(Map.Entry.comparingByValue());
       Optional<Map.Entry<Node, Integer>> emptiest =
           counts.entrySet().stream()
-              .filter(
-                  entry ->
-                      Collections.frequency(receivers, entry.getKey())
-                          < cluster.room(service, entry.getKey(), service.reservation()))
+              .filter(entry ->
+                  Collections.frequency(receivers, entry.getKey())
+                      < cluster.room(service, entry.getKey(), service.reservation()))
               .min(Map.Entry.comparingByValue());
       if (emptiest.isEmpty() || fullest.orElseThrow().getValue() - emptiest.get().getValue() < 2) {
         return receivers.stream()
             .findFirst()
-            .map(
-                node ->
-                    new Move(
-                        node.id(),
-                        false,
-                        node.availability(),
-                        List.of(surge(service, receivers.size(), cluster, now))));
+            .map(node ->
+                new Move(
+                    node.id(),
+                    false,
+                    node.availability(),
+                    List.of(surge(service, receivers.size(), cluster, now))));
       }
       counts.merge(fullest.get().getKey(), -1, Integer::sum);
       counts.merge(emptiest.get().getKey(), 1, Integer::sum);
@@ -157,12 +155,9 @@ public record Move(String node, boolean drains, String availability, List<Surge>
     Json note = Json.parse(node.label(LABEL));
     List<Surge> surges =
         note.list("surges").stream()
-            .map(
-                one ->
-                    new Surge(
-                        one.text("service"),
-                        (int) one.number("wanted"),
-                        (int) one.number("raised")))
+            .map(one ->
+                new Surge(
+                    one.text("service"), (int) one.number("wanted"), (int) one.number("raised")))
             .toList();
     return Optional.of(new Move(node.id(), note.is("drains"), note.text("availability"), surges))
         .filter(move -> note.has("node"));
@@ -197,15 +192,8 @@ public record Move(String node, boolean drains, String availability, List<Surge>
     return surges.isEmpty()
         ? "no replica has to move"
         : surges.stream()
-            .map(
-                surge ->
-                    surge.service
-                        + " "
-                        + surge.wanted
-                        + " -> "
-                        + surge.raised
-                        + " -> "
-                        + surge.wanted)
+            .map(surge ->
+                surge.service + " " + surge.wanted + " -> " + surge.raised + " -> " + surge.wanted)
             .collect(Collectors.joining(", "));
   }
 }

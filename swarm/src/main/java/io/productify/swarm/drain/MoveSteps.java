@@ -188,9 +188,8 @@ final class MoveSteps {
   /** Tells whether a count can go back without the loss of a replica that serves. */
   static boolean mayLower(Move.Surge surge, Cluster cluster, Instant now) {
     return raisedIn(cluster, surge).stream()
-        .allMatch(
-            service ->
-                service.rollout(now).isEmpty() && cluster.keepsServing(service, surge.wanted()));
+        .allMatch(service ->
+            service.rollout(now).isEmpty() && cluster.keepsServing(service, surge.wanted()));
   }
 
   /**

@@ -134,14 +134,12 @@ public final class Scaler {
 
   /** Reports the outcome of the last change, as soon as it is known. */
   public void verify(Service service, Cluster cluster, Instant now) {
-    open.ifPresent(
-        change ->
-            ended(change, service, cluster, now)
-                .ifPresent(
-                    error -> {
-                      open = Optional.empty();
-                      report(change, cluster.running(service), error);
-                    }));
+    open.ifPresent(change ->
+        ended(change, service, cluster, now)
+            .ifPresent(error -> {
+              open = Optional.empty();
+              report(change, cluster.running(service), error);
+            }));
   }
 
   /**
@@ -163,10 +161,9 @@ public final class Scaler {
         .map(Task::error)
         .findAny()
         .or(() -> cluster.waiting(service).filter(reason -> !cluster.starts(service)))
-        .or(
-            () ->
-                Optional.of("not running after two minutes")
-                    .filter(late -> now.isAfter(change.at().plus(PATIENCE))));
+        .or(() ->
+            Optional.of("not running after two minutes")
+                .filter(late -> now.isAfter(change.at().plus(PATIENCE))));
   }
 
   private void report(Change change, int running, String error) {

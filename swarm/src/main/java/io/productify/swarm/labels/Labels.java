@@ -46,12 +46,11 @@ public final class Labels {
   public Labels(Service service) {
     this.service = service;
     this.all = service.spec().texts("Labels");
-    all.forEach(
-        (key, value) -> {
-          if (key.startsWith(PREFIX)) {
-            values.put(key.substring(PREFIX.length()), value.strip());
-          }
-        });
+    all.forEach((key, value) -> {
+      if (key.startsWith(PREFIX)) {
+        values.put(key.substring(PREFIX.length()), value.strip());
+      }
+    });
   }
 
   /** Returns the value of a label, given its name without the prefix. */
@@ -99,11 +98,10 @@ public final class Labels {
     }
     return get("enable")
         .filter(value -> !enabled() && !value.equalsIgnoreCase("false"))
-        .map(
-            value ->
-                service.isReplicated()
-                    ? "swarmctl.enable must be true or false, was " + value
-                    : "only a replicated service can be scaled");
+        .map(value ->
+            service.isReplicated()
+                ? "swarmctl.enable must be true or false, was " + value
+                : "only a replicated service can be scaled");
   }
 
   /**
@@ -169,12 +167,11 @@ public final class Labels {
 
   private Optional<String> namedPool() {
     return get("pool")
-        .or(
-            () ->
-                service.constraints().stream()
-                    .filter(Constraint::namesPool)
-                    .map(Constraint::value)
-                    .findFirst());
+        .or(() ->
+            service.constraints().stream()
+                .filter(Constraint::namesPool)
+                .map(Constraint::value)
+                .findFirst());
   }
 
   /** Returns the pool: the label, else that of a constraint, else {@code default}. */

@@ -54,12 +54,11 @@ public final class TraefikLabels {
             .map(key -> asWritten(key.group(1) + ".middlewares"))
             .distinct()
             .filter(key -> middlewares(key).noneMatch(this::retries))
-            .map(
-                key ->
-                    key
-                        + "="
-                        + Stream.concat(middlewares(key), Stream.of(name))
-                            .collect(Collectors.joining(",")))
+            .map(key ->
+                key
+                    + "="
+                    + Stream.concat(middlewares(key), Stream.of(name))
+                        .collect(Collectors.joining(",")))
             .toList();
     return routers.isEmpty() || isTrue("traefik.docker.lbswarm")
         ? List.of()

@@ -131,17 +131,16 @@ record Exposition(Map<Key, Sum> series, long readAt) {
   Exposition next(Stream<String> lines, long now) {
     Map<Key, Sum> sums = new HashMap<>();
     Map<Key, Sum> ofRouters = new HashMap<>();
-    lines.forEach(
-        line -> {
-          if (line.startsWith(ROUTER)) {
-            add(SERVICE + line.substring(ROUTER.length()), now, ofRouters);
-          } else {
-            add(line, now, sums);
-          }
-          if (sums.size() + ofRouters.size() > MAX_SERIES) {
-            throw new Failure("it has more than " + MAX_SERIES + " series");
-          }
-        });
+    lines.forEach(line -> {
+      if (line.startsWith(ROUTER)) {
+        add(SERVICE + line.substring(ROUTER.length()), now, ofRouters);
+      } else {
+        add(line, now, sums);
+      }
+      if (sums.size() + ofRouters.size() > MAX_SERIES) {
+        throw new Failure("it has more than " + MAX_SERIES + " series");
+      }
+    });
     sums.putAll(ofRouters);
     series.forEach((key, before) -> sums.computeIfPresent(key, (same, sum) -> sum.after(before)));
     return new Exposition(sums, now);
@@ -154,16 +153,12 @@ record Exposition(Map<Key, Sum> series, long readAt) {
     for (Metric metric : metrics) {
       parsed
           .filter(sample -> !metric.ownerOf(sample).isEmpty())
-          .ifPresent(
-              sample ->
-                  sums.merge(
-                      new Key(metric, metric.ownerOf(sample)),
-                      new Sum(
-                          metric.counts(sample) ? sample.value() : 0,
-                          sample.millis(),
-                          now,
-                          Double.NaN),
-                      Sum::plus));
+          .ifPresent(sample ->
+              sums.merge(
+                  new Key(metric, metric.ownerOf(sample)),
+                  new Sum(
+                      metric.counts(sample) ? sample.value() : 0, sample.millis(), now, Double.NaN),
+                  Sum::plus));
     }
   }
 }

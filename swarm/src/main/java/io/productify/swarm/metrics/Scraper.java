@@ -60,11 +60,10 @@ public final class Scraper {
     return all(
         urls.stream()
             .filter(resolving::add)
-            .map(
-                url ->
-                    CompletableFuture.supplyAsync(() -> resolved(url), threads)
-                        .whenComplete((found, failure) -> resolving.remove(url))
-                        .thenCompose(found -> all(found.stream().map(Instance::scrape)))));
+            .map(url ->
+                CompletableFuture.supplyAsync(() -> resolved(url), threads)
+                    .whenComplete((found, failure) -> resolving.remove(url))
+                    .thenCompose(found -> all(found.stream().map(Instance::scrape)))));
   }
 
   private static CompletableFuture<Void> all(Stream<CompletableFuture<Void>> parts) {
@@ -103,11 +102,10 @@ public final class Scraper {
   List<Exposition> answers(Instant since) {
     return urls.stream()
         .map(url -> instances.getOrDefault(url, Map.of()).values())
-        .flatMap(
-            found ->
-                found.isEmpty()
-                    ? Stream.of(Exposition.NONE)
-                    : found.stream().map(instance -> instance.newest))
+        .flatMap(found ->
+            found.isEmpty()
+                ? Stream.of(Exposition.NONE)
+                : found.stream().map(instance -> instance.newest))
         .map(answer -> answer.readAt() < since.toEpochMilli() ? Exposition.NONE : answer)
         .toList();
   }

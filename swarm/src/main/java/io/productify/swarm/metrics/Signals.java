@@ -120,9 +120,8 @@ public final class Signals {
       signals.put("error_rate", rates(Metric.ERRORS, apps).sum());
       rates(Metric.RESPONSE_SECONDS, apps)
           .reduce(Double::sum)
-          .ifPresent(
-              seconds ->
-                  signals.put("response_ms", 1000 * seconds / rates(Metric.RESPONSES, apps).sum()));
+          .ifPresent(seconds ->
+              signals.put("response_ms", 1000 * seconds / rates(Metric.RESPONSES, apps).sum()));
     }
   }
 

@@ -136,12 +136,11 @@ public final class Optimizer {
         if (wrong.isEmpty() || tried == TRIES) {
           throw refusal;
         }
-        wrong.forEach(
-            (label, why) -> {
-              String cause = why.split(", known are", 2)[0];
-              refused.put(named(service, label), cause);
-              log.warn(named(service, label), "the label is ignored: it " + cause);
-            });
+        wrong.forEach((label, why) -> {
+          String cause = why.split(", known are", 2)[0];
+          refused.put(named(service, label), cause);
+          log.warn(named(service, label), "the label is ignored: it " + cause);
+        });
       }
     }
   }
@@ -168,14 +167,13 @@ public final class Optimizer {
     Map<String, String> wrong = new TreeMap<>();
     refusal
         .violations()
-        .forEach(
-            (field, why) ->
-                wrong.put(
-                    field
-                        .replace("overrides.", "")
-                        .replace("check.metric_app_name", "app")
-                        .replace("check.", ""),
-                    why));
+        .forEach((field, why) ->
+            wrong.put(
+                field
+                    .replace("overrides.", "")
+                    .replace("check.metric_app_name", "app")
+                    .replace("check.", ""),
+                why));
     wrong.keySet().removeIf(label -> labels.get(label).isEmpty());
     return wrong;
   }

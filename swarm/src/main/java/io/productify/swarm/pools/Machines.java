@@ -44,11 +44,10 @@ public record Machines(
     }
     pool.members(cluster).stream()
         .filter(node -> node.isReady() && node.isDrained())
-        .forEach(
-            node ->
-                log.warn(
-                    node.name(),
-                    "it is drained while its pool needs room: make it active if it is to stay"));
+        .forEach(node ->
+            log.warn(
+                node.name(),
+                "it is drained while its pool needs room: make it active if it is to stay"));
     long unanswered = pool.unanswered(cluster);
     // Noted first, and with the version that was read: two daemons then order one machine.
     Node manager =

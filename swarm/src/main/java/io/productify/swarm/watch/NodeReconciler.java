@@ -57,9 +57,8 @@ public final class NodeReconciler {
     rows.stream()
         .flatMap(row -> row.machinesFor().stream())
         .distinct()
-        .forEach(
-            pool ->
-                start("order for pool " + pool, () -> machines.order(pool, cluster, time.now())));
+        .forEach(pool ->
+            start("order for pool " + pool, () -> machines.order(pool, cluster, time.now())));
     start(
         "nodes",
         () -> {
@@ -87,27 +86,25 @@ public final class NodeReconciler {
 
   private void start(String name, Runnable work) {
     if (running.add(name)) {
-      threads.execute(
-          () -> {
-            try {
-              attempts.run(name, work);
-            } finally {
-              running.remove(name);
-            }
-          });
+      threads.execute(() -> {
+        try {
+          attempts.run(name, work);
+        } finally {
+          running.remove(name);
+        }
+      });
     }
   }
 
   private void removeDead(Cluster cluster) {
     List<Node> dead =
         cluster.nodes().stream()
-            .filter(
-                node ->
-                    node.state().equals("down")
-                        && !node.isManager()
-                        // Its note holds counts that are not restored yet.
-                        && Move.notedOn(node).isEmpty()
-                        && node.anyLabel("lifecycle").equals("ephemeral"))
+            .filter(node ->
+                node.state().equals("down")
+                    && !node.isManager()
+                    // Its note holds counts that are not restored yet.
+                    && Move.notedOn(node).isEmpty()
+                    && node.anyLabel("lifecycle").equals("ephemeral"))
             .toList();
     cyclesDown.keySet().retainAll(dead.stream().map(Node::id).toList());
     for (Node node : dead) {

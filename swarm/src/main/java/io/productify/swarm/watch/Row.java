@@ -43,26 +43,25 @@ public record Row(
   public static Json json(List<Row> rows) {
     return Json.of(
         rows.stream()
-            .map(
-                row ->
-                    new TreeMap<>(
-                        Map.of(
-                            "service",
-                            row.service,
-                            "running",
-                            row.running,
-                            "wanted",
-                            row.wanted,
-                            "count",
-                            row.count(),
-                            "signals",
-                            row.signals,
-                            "decided",
-                            row.decision.isPresent(),
-                            "machines_wanted",
-                            row.machinesFor().isPresent(),
-                            "why",
-                            row.why)))
+            .map(row ->
+                new TreeMap<>(
+                    Map.of(
+                        "service",
+                        row.service,
+                        "running",
+                        row.running,
+                        "wanted",
+                        row.wanted,
+                        "count",
+                        row.count(),
+                        "signals",
+                        row.signals,
+                        "decided",
+                        row.decision.isPresent(),
+                        "machines_wanted",
+                        row.machinesFor().isPresent(),
+                        "why",
+                        row.why)))
             .toList());
   }
 }

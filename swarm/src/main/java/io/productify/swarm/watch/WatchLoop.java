@@ -139,12 +139,11 @@ public final class WatchLoop {
 
   private void forgetAllBut(List<Service> enabled) {
     Set<String> ids = enabled.stream().map(Service::id).collect(Collectors.toSet());
-    watched.forEach(
-        (id, one) -> {
-          if (!ids.contains(id)) {
-            one.row.map(Row::service).ifPresent(log::forget);
-          }
-        });
+    watched.forEach((id, one) -> {
+      if (!ids.contains(id)) {
+        one.row.map(Row::service).ifPresent(log::forget);
+      }
+    });
     watched.keySet().retainAll(ids);
   }
 
@@ -278,12 +277,11 @@ public final class WatchLoop {
       String ghost =
           cluster
               .waiting(service)
-              .map(
-                  reason ->
-                      ", and finds "
-                          + reason
-                          + ": mend it, or run docker service rollback "
-                          + service.name())
+              .map(reason ->
+                  ", and finds "
+                      + reason
+                      + ": mend it, or run docker service rollback "
+                      + service.name())
               .orElse("");
       return Optional.of("active_deployment: its update is in the state " + rollout.get() + ghost);
     }

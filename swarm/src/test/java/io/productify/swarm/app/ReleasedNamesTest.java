@@ -35,13 +35,8 @@ class ReleasedNamesTest {
     Set<String> flags = new TreeSet<>(swarmctl.getCommandSpec().optionsMap().keySet());
     swarmctl
         .getSubcommands()
-        .forEach(
-            (name, command) ->
-                command
-                    .getCommandSpec()
-                    .optionsMap()
-                    .keySet()
-                    .forEach(f -> flags.add(name + " " + f)));
+        .forEach((name, command) ->
+            command.getCommandSpec().optionsMap().keySet().forEach(f -> flags.add(name + " " + f)));
     assertThat(released("flag swarmctl")).isNotEmpty().isSubsetOf(flags);
   }
 
@@ -50,13 +45,11 @@ class ReleasedNamesTest {
   void labels() throws IOException {
     assertThat(released("label"))
         .isNotEmpty()
-        .allSatisfy(
-            label -> {
-              Service service =
-                  Service.of(
-                      Made.service(1).with("Spec/Labels", Map.of("swarmctl." + label, "true")));
-              assertThat(new Labels(service).overrides()).doesNotContainKey(label);
-            });
+        .allSatisfy(label -> {
+          Service service =
+              Service.of(Made.service(1).with("Spec/Labels", Map.of("swarmctl." + label, "true")));
+          assertThat(new Labels(service).overrides()).doesNotContainKey(label);
+        });
   }
 
   @Test

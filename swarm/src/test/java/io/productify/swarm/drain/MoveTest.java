@@ -21,10 +21,9 @@ class MoveTest {
   private static Cluster cluster(String places, int bytes) {
     List<Json> tasks =
         IntStream.range(0, places.length())
-            .mapToObj(
-                i ->
-                    Made.task(i, places.substring(i, i + 1))
-                        .with("Spec/Resources/Reservations/MemoryBytes", bytes))
+            .mapToObj(i ->
+                Made.task(i, places.substring(i, i + 1))
+                    .with("Spec/Resources/Reservations/MemoryBytes", bytes))
             .toList();
     return Made.cluster(
         Made.service(tasks.size()).with(Made.MEMORY, bytes),

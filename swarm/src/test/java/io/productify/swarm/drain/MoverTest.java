@@ -166,9 +166,8 @@ class MoverTest {
     for (int minutes : new int[] {10, 20, 40, 80}) {
       assertThatThrownBy(() -> mover(swarm).run(drainOfA(swarm), "a"))
           .hasMessage("the additional replicas do not run after 120 s; it is undone");
-      assertThatThrownBy(
-              () ->
-                  Backoff.requireOver(swarm.node("a"), swarm.now().plusSeconds(60L * minutes - 2)))
+      assertThatThrownBy(() ->
+              Backoff.requireOver(swarm.node("a"), swarm.now().plusSeconds(60L * minutes - 2)))
           .hasMessageContaining("--label-rm swarmctl.backoff a");
       Backoff.requireOver(swarm.node("a"), swarm.now().plusSeconds(60L * minutes));
       assertRestored(swarm, 1, minutes + " minutes");

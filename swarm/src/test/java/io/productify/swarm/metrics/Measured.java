@@ -19,10 +19,9 @@ public final class Measured {
   private static Stream<String> lines(List<Task> tasks, double seconds) {
     return tasks.stream()
         .map(task -> "{container_label_com_docker_swarm_task_id=\"" + task.id() + "\"} ")
-        .flatMap(
-            labels ->
-                Stream.of(
-                    "container_memory_working_set_bytes" + labels + 1,
-                    "container_cpu_usage_seconds_total" + labels + seconds));
+        .flatMap(labels ->
+            Stream.of(
+                "container_memory_working_set_bytes" + labels + 1,
+                "container_cpu_usage_seconds_total" + labels + seconds));
   }
 }

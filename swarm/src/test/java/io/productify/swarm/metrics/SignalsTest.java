@@ -42,10 +42,9 @@ class SignalsTest {
 
   private static Stream<String> cpu(String sample) {
     return Stream.of("t1", "gone")
-        .map(
-            task ->
-                "container_cpu_usage_seconds_total{container_label_com_docker_swarm_task_id=\"%s\",cpu=\"total\"} %s"
-                    .formatted(task, sample));
+        .map(task ->
+            "container_cpu_usage_seconds_total{container_label_com_docker_swarm_task_id=\"%s\",cpu=\"total\"} %s"
+                .formatted(task, sample));
   }
 
   private static Map<String, Double> signals(Exposition cadvisor, Exposition... proxies) {
@@ -247,15 +246,13 @@ class SignalsTest {
     return Pattern.compile("\\{.*?}")
         .matcher(line)
         .results()
-        .anyMatch(
-            selector ->
-                Pattern.compile("(\\w+)([=!])~\"(.*?)\"")
-                    .matcher(selector.group())
-                    .results()
-                    .allMatch(
-                        one ->
-                            labels.getOrDefault(one.group(1), "").matches(one.group(3))
-                                == one.group(2).equals("=")));
+        .anyMatch(selector ->
+            Pattern.compile("(\\w+)([=!])~\"(.*?)\"")
+                .matcher(selector.group())
+                .results()
+                .allMatch(one ->
+                    labels.getOrDefault(one.group(1), "").matches(one.group(3))
+                        == one.group(2).equals("=")));
   }
 
   @ParameterizedTest

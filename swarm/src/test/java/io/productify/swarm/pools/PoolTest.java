@@ -59,10 +59,8 @@ class PoolTest {
     assertThat(RemovalChecks.victim(POOL, cluster, Made.NOW).name()).isEqualTo("old");
     assertThatThrownBy(() -> RemovalChecks.victim(POOL, cluster, Made.NOW.minusSeconds(1)))
         .hasMessageContaining("just grown");
-    assertThatThrownBy(
-            () ->
-                RemovalChecks.victim(
-                    POOL, of(Made.node("m").with("Spec/Role", "manager")), Made.NOW))
+    assertThatThrownBy(() ->
+            RemovalChecks.victim(POOL, of(Made.node("m").with("Spec/Role", "manager")), Made.NOW))
         .hasMessageContaining("manager");
     assertThatThrownBy(() -> RemovalChecks.victim(POOL, of(down, joined("old", -500)), Made.NOW))
         .hasMessageContaining("is down");

@@ -192,9 +192,8 @@ final class SimulatedService implements AutoCloseable {
       }
     }
     if (now % STEP == 0) {
-      shared.forEach(
-          (metric, value) ->
-              samples.sample(metric + "{app=" + app + "}", now, value.applyAsDouble(now)));
+      shared.forEach((metric, value) ->
+          samples.sample(metric + "{app=" + app + "}", now, value.applyAsDouble(now)));
     }
   }
 

@@ -53,11 +53,10 @@ public final class DailyPattern {
     }
     return IntStream.rangeClosed(1, RECENT_DAYS)
         .mapToLong(days -> calendar.sameTimeDaysAgo(epochSecond, days))
-        .mapToObj(
-            then ->
-                IntStream.rangeClosed(
-                    history.grid().nearestIndex(then - secondsAround),
-                    history.grid().nearestIndex(then + secondsAround)))
+        .mapToObj(then ->
+            IntStream.rangeClosed(
+                history.grid().nearestIndex(then - secondsAround),
+                history.grid().nearestIndex(then + secondsAround)))
         .flatMapToDouble(points -> points.mapToDouble(history::rateAt))
         .filter(Double::isFinite)
         .min()

@@ -70,17 +70,16 @@ public final class HistoryMemory implements Histories {
     int first = firstToRead(target, whole, old);
     return source
         .history(target, whole.part(first, whole.length()))
-        .thenApply(
-            read -> {
-              BiFunction<LoadHistory, Series, LoadHistory> after =
-                  (known, series) ->
-                      first == 0 || known.isEmpty()
-                          ? historyOf(read, series)
-                          : joined(known, historyOf(read, series), read.grid(), whole);
-              return after
-                  .apply(old, Series.REQUEST_RATE)
-                  .servedBy(after.apply(old.replicas(), Series.READY_REPLICAS));
-            });
+        .thenApply(read -> {
+          BiFunction<LoadHistory, Series, LoadHistory> after =
+              (known, series) ->
+                  first == 0 || known.isEmpty()
+                      ? historyOf(read, series)
+                      : joined(known, historyOf(read, series), read.grid(), whole);
+          return after
+              .apply(old, Series.REQUEST_RATE)
+              .servedBy(after.apply(old.replicas(), Series.READY_REPLICAS));
+        });
   }
 
   /** A history of less than a day is cheap, and is always read whole. */

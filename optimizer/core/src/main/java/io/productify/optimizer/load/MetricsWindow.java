@@ -32,17 +32,16 @@ public final class MetricsWindow {
   public MetricsWindow(TimeGrid grid, Map<Series, double[]> columns, DataQuality quality) {
     this.grid = grid;
     this.quality = quality;
-    columns.forEach(
-        (series, values) -> {
-          if (values.length != grid.length()) {
-            throw new IllegalArgumentException(
-                series + " must have " + grid.length() + " samples, had " + values.length);
-          }
-          double[] finite = finiteOrNaN(values);
-          if (lastFiniteIndex(finite) >= 0) {
-            this.columns.put(series, finite);
-          }
-        });
+    columns.forEach((series, values) -> {
+      if (values.length != grid.length()) {
+        throw new IllegalArgumentException(
+            series + " must have " + grid.length() + " samples, had " + values.length);
+      }
+      double[] finite = finiteOrNaN(values);
+      if (lastFiniteIndex(finite) >= 0) {
+        this.columns.put(series, finite);
+      }
+    });
   }
 
   private static double[] finiteOrNaN(double[] values) {
@@ -112,13 +111,12 @@ public final class MetricsWindow {
    */
   public Set<Series> negative() {
     Set<Series> negative = EnumSet.noneOf(Series.class);
-    columns.forEach(
-        (series, values) -> {
-          if (values[lastFiniteIndex(values)] < 0
-              && Arrays.stream(values).anyMatch(value -> value >= 0)) {
-            negative.add(series);
-          }
-        });
+    columns.forEach((series, values) -> {
+      if (values[lastFiniteIndex(values)] < 0
+          && Arrays.stream(values).anyMatch(value -> value >= 0)) {
+        negative.add(series);
+      }
+    });
     return negative;
   }
 

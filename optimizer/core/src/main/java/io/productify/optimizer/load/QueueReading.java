@@ -70,11 +70,10 @@ public record QueueReading(
   /** Tells whether a column has a value at one of the last two samples of the backlog. */
   private boolean has(Function<Partition, double[]> column) {
     return partitions.stream()
-        .anyMatch(
-            partition ->
-                IntStream.iterate(grid.length() - 1, point -> point >= 0, point -> point - 1)
-                    .filter(point -> partition.backlog()[point] >= 0)
-                    .limit(2)
-                    .anyMatch(point -> Double.isFinite(column.apply(partition)[point])));
+        .anyMatch(partition ->
+            IntStream.iterate(grid.length() - 1, point -> point >= 0, point -> point - 1)
+                .filter(point -> partition.backlog()[point] >= 0)
+                .limit(2)
+                .anyMatch(point -> Double.isFinite(column.apply(partition)[point])));
   }
 }

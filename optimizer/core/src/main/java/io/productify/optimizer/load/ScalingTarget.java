@@ -69,10 +69,8 @@ public record ScalingTarget(
                 .map(LabelMatcher::unlessAbsent)
                 .toList());
     return Optional.of(of(group, ofCpu, task))
-        .filter(
-            any ->
-                !group.isEmpty()
-                    && (orchestrator == Orchestrator.SWARM || !identity.job().isEmpty()));
+        .filter(any ->
+            !group.isEmpty() && (orchestrator == Orchestrator.SWARM || !identity.job().isEmpty()));
   }
 
   /** Returns the same application, with a further condition on its load. */

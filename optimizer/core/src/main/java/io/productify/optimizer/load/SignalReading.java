@@ -44,12 +44,11 @@ public record SignalReading(Map<Signal, Sample> newest, Set<Signal> partial) {
    */
   public SignalReading after(SignalReading earlier) {
     Map<Signal, Sample> holding = new EnumMap<>(Signal.class);
-    newest.forEach(
-        (signal, sample) -> {
-          Sample before = earlier.newest.get(signal);
-          boolean advanced = before == null || sample.epochSecond() > before.epochSecond();
-          holding.put(signal, advanced ? sample : before);
-        });
+    newest.forEach((signal, sample) -> {
+      Sample before = earlier.newest.get(signal);
+      boolean advanced = before == null || sample.epochSecond() > before.epochSecond();
+      holding.put(signal, advanced ? sample : before);
+    });
     return new SignalReading(holding, partial);
   }
 
@@ -93,9 +92,8 @@ public record SignalReading(Map<Signal, Sample> newest, Set<Signal> partial) {
   public SignalReading between(long sinceEpochSecond, long nowEpochSecond) {
     Map<Signal, Sample> fresh = new HashMap<>(newest);
     fresh.values().removeIf(sample -> sample.epochSecond() < sinceEpochSecond);
-    fresh.replaceAll(
-        (signal, sample) ->
-            new Sample(sample.value(), Math.min(nowEpochSecond, sample.epochSecond())));
+    fresh.replaceAll((signal, sample) ->
+        new Sample(sample.value(), Math.min(nowEpochSecond, sample.epochSecond())));
     return new SignalReading(fresh, partial);
   }
 }

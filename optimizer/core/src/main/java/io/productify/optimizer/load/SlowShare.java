@@ -82,9 +82,8 @@ public record SlowShare(double least, double most, double lowerSeconds, double u
     double slow = sum(all, bucket -> bucket.lower() >= below ? 1 : 0);
     List<Bucket> open =
         all.stream()
-            .filter(
-                bucket ->
-                    bucket.lower() < below && bucket.upper() > latencySeconds * (1 + ROUNDING))
+            .filter(bucket ->
+                bucket.lower() < below && bucket.upper() > latencySeconds * (1 + ROUNDING))
             .toList();
     if (open.isEmpty()) {
       return exactly(answers > 0 ? slow / answers : 0);

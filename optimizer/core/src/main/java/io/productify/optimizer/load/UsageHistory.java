@@ -46,16 +46,15 @@ public final class UsageHistory {
             .map(each -> Collections.unmodifiableSortedMap(new TreeMap<>(each)))
             .toList();
     this.grid = grid;
-    columns.forEach(
-        (usage, values) -> {
-          if (values.length != grid.length()) {
-            throw new IllegalArgumentException(
-                "%s must have %d samples, had %d".formatted(usage, grid.length(), values.length));
-          }
-          if (Arrays.stream(values).anyMatch(Double::isFinite)) {
-            this.columns.put(usage, finiteOrNaN(values));
-          }
-        });
+    columns.forEach((usage, values) -> {
+      if (values.length != grid.length()) {
+        throw new IllegalArgumentException(
+            "%s must have %d samples, had %d".formatted(usage, grid.length(), values.length));
+      }
+      if (Arrays.stream(values).anyMatch(Double::isFinite)) {
+        this.columns.put(usage, finiteOrNaN(values));
+      }
+    });
   }
 
   /** Joins the histories of the consecutive parts of a grid. */

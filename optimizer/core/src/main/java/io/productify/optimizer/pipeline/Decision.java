@@ -85,20 +85,17 @@ public record Decision(
             .orElse(priced);
     OrderRemarks order = new OrderRemarks(context.request(), plan.desired()[0]);
     String reason =
-        load.map(
-                expected ->
-                    Reason.forPlan(
-                            expected, guarded, plan, limits.request().counts().limits().min())
-                        + Reason.spare(context.parameters().spareReplicas(), problem, plan)
-                        + order.text()
-                        + new UnstatedLimit(limits.request(), asked, expected, problem, served)
-                            .advice()
-                            .map("; "::concat)
-                            .orElse(""))
-            .orElseGet(
-                () ->
-                    Reason.withoutLoad(context.request().counts().current(), plan)
-                        + order.refusal().map("; "::concat).orElse(""));
+        load.map(expected ->
+                Reason.forPlan(expected, guarded, plan, limits.request().counts().limits().min())
+                    + Reason.spare(context.parameters().spareReplicas(), problem, plan)
+                    + order.text()
+                    + new UnstatedLimit(limits.request(), asked, expected, problem, served)
+                        .advice()
+                        .map("; "::concat)
+                        .orElse(""))
+            .orElseGet(() ->
+                Reason.withoutLoad(context.request().counts().current(), plan)
+                    + order.refusal().map("; "::concat).orElse(""));
     String pause =
         asked
             .pause()
@@ -243,10 +240,9 @@ public record Decision(
 
   /** Returns what a limit would save; empty if the policy states one, or none would save. */
   public Optional<String> advice() {
-    return load.flatMap(
-        expected ->
-            problem.flatMap(
-                posed -> new UnstatedLimit(request, parameters, expected, posed, served).advice()));
+    return load.flatMap(expected ->
+        problem.flatMap(
+            posed -> new UnstatedLimit(request, parameters, expected, posed, served).advice()));
   }
 
   /** Returns the backlog, if the load is a queue. */
@@ -297,13 +293,12 @@ public record Decision(
   public OptionalDouble utilization() {
     boolean bounded = cpu().isPresent() || capacity().filter(known -> !known.isOpen()).isPresent();
     return loadProblem().filter(any -> bounded).stream()
-        .mapToDouble(
-            posed ->
-                load.orElseThrow().collected().load().latest()
-                    / request.counts().current()
-                    / cpu()
-                        .map(figures -> figures.ceiling().cores())
-                        .orElse(posed.replica().requestsPerSecond()))
+        .mapToDouble(posed ->
+            load.orElseThrow().collected().load().latest()
+                / request.counts().current()
+                / cpu()
+                    .map(figures -> figures.ceiling().cores())
+                    .orElse(posed.replica().requestsPerSecond()))
         .filter(Double::isFinite)
         .findAny();
   }

@@ -260,9 +260,8 @@ public record DecisionSummary(
         Optional.of(Answer.of(decision)),
         decision
             .loadProblem()
-            .map(
-                problem ->
-                    Load.of(decision.load().orElseThrow(), problem, decision.served().first())),
+            .map(problem ->
+                Load.of(decision.load().orElseThrow(), problem, decision.served().first())),
         decision.ruleInput().map(RuleInput::recommendation).map(Triggers::of).orElse(Triggers.NONE),
         decision.reason(),
         Optional.empty(),

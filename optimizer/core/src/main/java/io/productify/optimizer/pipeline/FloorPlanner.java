@@ -98,13 +98,12 @@ public final class FloorPlanner {
     Cached current =
         known
             .filter(cached -> cached.holds(settings, context))
-            .orElseGet(
-                () ->
-                    combined(
-                        context,
-                        settings,
-                        load.map(expected -> ofLoad(context, expected, problem))
-                            .or(() -> known.flatMap(Cached::ofLoad))));
+            .orElseGet(() ->
+                combined(
+                    context,
+                    settings,
+                    load.map(expected -> ofLoad(context, expected, problem))
+                        .or(() -> known.flatMap(Cached::ofLoad))));
     if (!context.request().options().dryRun()) {
       cache.put(context.target(), current);
     }

@@ -104,16 +104,15 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
       return sources
           .signals()
           .collect(context, state, Optional.empty())
-          .thenApply(
-              cluster ->
-                  new CollectedMetrics(
-                      state,
-                      Optional.empty(),
-                      Optional.empty(),
-                      cluster,
-                      Optional.empty(),
-                      quality,
-                      OptionalInt.empty()));
+          .thenApply(cluster ->
+              new CollectedMetrics(
+                  state,
+                  Optional.empty(),
+                  Optional.empty(),
+                  cluster,
+                  Optional.empty(),
+                  quality,
+                  OptionalInt.empty()));
     }
     LoadKind kind = LoadKind.of(context, sources.windows(), state.learned());
     MetricsQuery query = sources.signals().withWarmUp(query(context, kind), context.request());
@@ -128,24 +127,21 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             state,
             kind,
             window.thenApply(reading -> admit(context, query, state.measurements(), reading)))
-        .thenCompose(
-            read ->
-                signals.thenApply(
-                    cluster ->
-                        new CollectedMetrics(
-                            state,
-                            Optional.of(read.load()),
-                            Optional.of(read.next()),
-                            cluster,
-                            Optional.empty(),
-                            quality,
-                            kind.startupSeconds())))
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof MetricsUnavailableException error
-                        && context.engine().standIn().isPresent()
-                    ? signals.thenApply(cluster -> withoutLoad(context, state, cluster, error))
-                    : CompletableFuture.failedStage(failure));
+        .thenCompose(read ->
+            signals.thenApply(cluster ->
+                new CollectedMetrics(
+                    state,
+                    Optional.of(read.load()),
+                    Optional.of(read.next()),
+                    cluster,
+                    Optional.empty(),
+                    quality,
+                    kind.startupSeconds())))
+        .exceptionallyCompose(failure ->
+            failure.getCause() instanceof MetricsUnavailableException error
+                    && context.engine().standIn().isPresent()
+                ? signals.thenApply(cluster -> withoutLoad(context, state, cluster, error))
+                : CompletableFuture.failedStage(failure));
   }
 
   /**
@@ -206,17 +202,14 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     CompletionStage<Objectives> objectives =
         sources.objectives().read(target, latency, learned, context.now());
     CompletionStage<ResourceReadings> resources = resources(kind, context, window);
-    return window.thenCompose(
-        read ->
-            kind.read(
-                    read.reading(),
-                    responseTimes(context, read),
-                    further(context, state, read, resources))
-                .thenCombine(resources, Beside::new)
-                .thenCompose(
-                    beside ->
-                        past.thenCombine(
-                            objectives, (known, own) -> measured(read, beside, known, own))));
+    return window.thenCompose(read ->
+        kind.read(
+                read.reading(),
+                responseTimes(context, read),
+                further(context, state, read, resources))
+            .thenCombine(resources, Beside::new)
+            .thenCompose(beside ->
+                past.thenCombine(objectives, (known, own) -> measured(read, beside, known, own))));
   }
 
   /**
@@ -234,14 +227,13 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     return kind.cpu()
         .map(cpu -> sources.windows().readWitness(cpu, running, now))
         .orElseGet(() -> CompletableFuture.completedStage(Optional.empty()))
-        .thenCompose(
-            window ->
-                window
-                    .flatMap(any -> kind.cpu())
-                    .map(cpu -> sources.histories().history(cpu, now))
-                    .orElseGet(() -> CompletableFuture.completedStage(LoadHistory.NONE))
-                    .thenCombine(
-                        exported, (history, uses) -> new ResourceReadings(window, history, uses)));
+        .thenCompose(window ->
+            window
+                .flatMap(any -> kind.cpu())
+                .map(cpu -> sources.histories().history(cpu, now))
+                .orElseGet(() -> CompletableFuture.completedStage(LoadHistory.NONE))
+                .thenCombine(
+                    exported, (history, uses) -> new ResourceReadings(window, history, uses)));
   }
 
   private LoadKind.Sources further(
@@ -280,11 +272,8 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     LoadImputation.Imputed whole =
         reading
             .reporters()
-            .map(
-                reporters ->
-                    known
-                        .imputation()
-                        .impute(reading.window(), reporters, request.counts().current()))
+            .map(reporters ->
+                known.imputation().impute(reading.window(), reporters, request.counts().current()))
             .orElseGet(() -> new LoadImputation.Imputed(reading.window(), known.imputation()));
     MetricsWindow joined =
         request
@@ -303,9 +292,8 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     return read.next()
         .baseline()
         .map(LatencyBaseline::seconds)
-        .or(
-            () ->
-                read.reading().window().level(Series.RESPONSE_TIME).filter(seconds -> seconds > 0))
+        .or(() ->
+            read.reading().window().level(Series.RESPONSE_TIME).filter(seconds -> seconds > 0))
         .orElse(defaults.responseTimeSeconds());
   }
 

@@ -16,11 +16,10 @@ record OrderRemarks(PlanRequest request, int count) {
         .blockedBy()
         .filter(any -> refused || count < running || count > running + request.counts().pending())
         .map("blocked by "::concat)
-        .or(
-            () ->
-                Optional.of(
-                        "no replica starts for this scale-up, as during a deployment or in a full cluster")
-                    .filter(any -> refused));
+        .or(() ->
+            Optional.of(
+                    "no replica starts for this scale-up, as during a deployment or in a full cluster")
+                .filter(any -> refused));
   }
 
   /** Returns the last parts of a reason. */

@@ -68,10 +68,9 @@ public record PlanGuard(SafetyShell shell) {
             .reported()
             .assist()
             .filter(any -> load.isPresent() || safe.fallback())
-            .map(
-                assist ->
-                    new AssistGuard(assist.minimum(), highestMinimum(load))
-                        .withoutTheReplicasOfOthers(safe, problem, served))
+            .map(assist ->
+                new AssistGuard(assist.minimum(), highestMinimum(load))
+                    .withoutTheReplicasOfOthers(safe, problem, served))
             .orElse(safe));
   }
 

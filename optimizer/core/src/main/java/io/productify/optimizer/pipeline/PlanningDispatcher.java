@@ -124,12 +124,11 @@ public final class PlanningDispatcher {
     return clocks
         .scheduler()
         .within(Duration.ofMillis(Math.max(0, timer.remainingMillis())), planned.copy())
-        .exceptionallyCompose(
-            failure ->
-                // A plan that is being committed is the answer, also if the time is up meanwhile.
-                failure instanceof TimeoutException && !context.timer().claimAnswer()
-                    ? planned.exceptionallyCompose(own -> lateOrFailedAsync(context, own))
-                    : lateOrFailedAsync(context, failure))
+        .exceptionallyCompose(failure ->
+            // A plan that is being committed is the answer, also if the time is up meanwhile.
+            failure instanceof TimeoutException && !context.timer().claimAnswer()
+                ? planned.exceptionallyCompose(own -> lateOrFailedAsync(context, own))
+                : lateOrFailedAsync(context, failure))
         .thenCompose(pipeline.committer()::flush);
   }
 

@@ -105,13 +105,12 @@ public final class Shadows implements DecisionListener {
       plan(decision, lane, problem);
     } else if (reads.tryAcquire()) {
       read(decision, lane)
-          .whenComplete(
-              (clusterSignals, fault) -> {
-                reads.release();
-                PlanProblem whole =
-                    problem.withSignals(fault == null ? clusterSignals : ClusterSignals.NONE);
-                submit(decision, lane, () -> plan(decision, lane, whole));
-              });
+          .whenComplete((clusterSignals, fault) -> {
+            reads.release();
+            PlanProblem whole =
+                problem.withSignals(fault == null ? clusterSignals : ClusterSignals.NONE);
+            submit(decision, lane, () -> plan(decision, lane, whole));
+          });
     } else {
       listener.shadowed(ShadowPlan.dropped(decision, lane.engine().name()));
     }

@@ -139,10 +139,9 @@ public final class ShortReason {
   private Optional<Named> paused() {
     return decision
         .loadProblem()
-        .filter(
-            any ->
-                decision.plan().corrections().stream()
-                    .anyMatch(one -> one.kind() == Correction.Kind.PAUSE))
+        .filter(any ->
+            decision.plan().corrections().stream()
+                .anyMatch(one -> one.kind() == Correction.Kind.PAUSE))
         .map(problem -> decision.served().need(problem))
         .filter(need -> need != count)
         .map(need -> named(Cause.PAUSED, "the load needs " + need));
@@ -152,15 +151,14 @@ public final class ShortReason {
   private Optional<Named> incident() {
     return harm()
         .filter(any -> decision.plan().plan().isPresent())
-        .map(
-            harm ->
-                named(
-                    switch (harm.outlook()) {
-                      case OPEN -> remedy();
-                      case INEFFECTIVE -> Cause.NO_RELIEF;
-                      case RETRY_STORM -> Cause.RETRY_STORM;
-                    },
-                    harm.symptom()));
+        .map(harm ->
+            named(
+                switch (harm.outlook()) {
+                  case OPEN -> remedy();
+                  case INEFFECTIVE -> Cause.NO_RELIEF;
+                  case RETRY_STORM -> Cause.RETRY_STORM;
+                },
+                harm.symptom()));
   }
 
   private Cause remedy() {
@@ -196,11 +194,8 @@ public final class ShortReason {
     }
     return note(Plan.Note.Kind.GROUNDS)
         .map(text -> named(Cause.RULE, text))
-        .or(
-            () ->
-                decision
-                    .loadProblem()
-                    .map(problem -> bound(problem).orElseGet(() -> load(problem))))
+        .or(() ->
+            decision.loadProblem().map(problem -> bound(problem).orElseGet(() -> load(problem))))
         .orElseGet(
             () -> named(Cause.RULE, note(Plan.Note.Kind.NO_CHANGE).orElse("scaling is on hold")));
   }
@@ -228,14 +223,13 @@ public final class ShortReason {
       return Optional.of(named(Cause.MINIMUM, need));
     }
     if (floor.isPresent()) {
-      return floor.map(
-          one ->
-              switch (one.cause()) {
-                case PROVEN_RATE -> named(one.cause(), loadNow(), need);
-                case TRIAL -> named(Cause.OVERLOADED);
-                case CATCHING_UP -> load(problem);
-                default -> new Named(one.cause(), one.reason());
-              });
+      return floor.map(one ->
+          switch (one.cause()) {
+            case PROVEN_RATE -> named(one.cause(), loadNow(), need);
+            case TRIAL -> named(Cause.OVERLOADED);
+            case CATCHING_UP -> load(problem);
+            default -> new Named(one.cause(), one.reason());
+          });
     }
     if (count < need) {
       return Optional.of(named(count == limits.ceiling() ? Cause.MAXIMUM : Cause.STEP_UP, need));
@@ -315,11 +309,10 @@ public final class ShortReason {
         .capacity()
         .filter(learned -> learned.basis() != Capacity.Basis.TYPED)
         .map(learned -> learned.evidence().provenRate())
-        .map(
-            proven ->
-                each <= NEAR * proven
-                    ? named(Cause.SERVED, loadNow(), rounded(Math.min(each, proven)))
-                    : named(Cause.ESTIMATED, loadNow(), rounded(each)))
+        .map(proven ->
+            each <= NEAR * proven
+                ? named(Cause.SERVED, loadNow(), rounded(Math.min(each, proven)))
+                : named(Cause.ESTIMATED, loadNow(), rounded(each)))
         .orElse(
             named(
                 problem.replica().guessed() ? Cause.GUESSED : Cause.TYPED,

@@ -62,13 +62,12 @@ public record SignalCollector(SignalSource source, NodeTargets nodes, PolicyReso
     /** Returns the input of the engine. A reset by a deploy is no change by hand. */
     ClusterSignals with(ReactiveState before) {
       return new ClusterSignals(
-          signals.map(
-              read -> {
-                RuleInput input = advance(before).ruleInput(read.seen(), read.policy());
-                return read.countReset()
-                    ? new RuleInput(input.signals(), read.policy(), input.timers())
-                    : input;
-              }),
+          signals.map(read -> {
+            RuleInput input = advance(before).ruleInput(read.seen(), read.policy());
+            return read.countReset()
+                ? new RuleInput(input.signals(), read.policy(), input.timers())
+                : input;
+          }),
           nodes);
     }
   }
@@ -110,11 +109,10 @@ public record SignalCollector(SignalSource source, NodeTargets nodes, PolicyReso
                 .exceptionally(failure -> SignalReading.NONE)
                 .thenApply(
                     read -> new ReactiveState.Seen(counts.current(), counts.pending(), read, now))
-                .thenApply(
-                    seen ->
-                        Optional.of(
-                            new Sampled(
-                                seen, new ReactivePolicy(policy), request.reported().countReset())))
+                .thenApply(seen ->
+                    Optional.of(
+                        new Sampled(
+                            seen, new ReactivePolicy(policy), request.reported().countReset())))
             : CompletableFuture.completedStage(Optional.empty());
     return signals.thenCombine(
         needs.contains(Need.NODES)

@@ -46,10 +46,8 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
       PlanningContext context, CollectedMetrics metrics, Fleet fleet, Optional<ExpectedLoad> load) {
     context.begin(Stage.SIZE);
     ApplicationState state = metrics.state();
-    return load.map(
-            expected ->
-                ofLoad(
-                    context, expected.lesson().need().limited(fleet), expected, state.learners()))
+    return load.map(expected ->
+            ofLoad(context, expected.lesson().need().limited(fleet), expected, state.learners()))
         .orElseGet(() -> withoutLoad(context, fleet))
         .withSignals(metrics.cluster().with(state.reactive()));
   }
@@ -64,19 +62,17 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
         headroomTask(context, fleet, load, replica)
             .map(task -> learners.headroom(task, collected.objectives().budgetLeft()))
             .map(needed -> load.lesson().need().room(needed, load.forecast(), fleet))
-            .map(
-                needed ->
-                    replica.guessed()
-                        ? needed.withoutEstimate(collected.objectives().budgetLeft())
-                        : needed);
+            .map(needed ->
+                replica.guessed()
+                    ? needed.withoutEstimate(collected.objectives().budgetLeft())
+                    : needed);
     Workload workload =
         headroom
             .map(needed -> demand(parameters, collected, needed.forecast()))
             .map(needed -> covering(needed, demand, replica, collected.levels().queueWorks()))
-            .orElseGet(
-                () ->
-                    new Workload(
-                        demand.mean(), demand.coverage(parameters.risk()), demand.deferrable()));
+            .orElseGet(() ->
+                new Workload(
+                    demand.mean(), demand.coverage(parameters.risk()), demand.deferrable()));
     boolean mayStop = headroom.isEmpty() && fleet.limits().min() == 0;
     PlanTerms terms =
         new PlanTerms(

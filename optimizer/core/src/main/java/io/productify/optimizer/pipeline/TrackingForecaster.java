@@ -33,13 +33,12 @@ public record TrackingForecaster(Forecaster forecaster, double refitThreshold, b
   /** Returns the load to plan for; empty if none was read. */
   Optional<ExpectedLoad> forecast(
       PlanningContext context, CollectedMetrics metrics, Optional<Lesson> learned) {
-    return learned.map(
-        lesson ->
-            forecast(
-                context,
-                metrics.load().orElseThrow().with(lesson),
-                lesson,
-                metrics.state().learners()));
+    return learned.map(lesson ->
+        forecast(
+            context,
+            metrics.load().orElseThrow().with(lesson),
+            lesson,
+            metrics.state().learners()));
   }
 
   private ExpectedLoad forecast(

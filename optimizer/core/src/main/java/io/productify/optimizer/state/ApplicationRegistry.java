@@ -261,18 +261,15 @@ public final class ApplicationRegistry {
     List<StateRecord> records = new ArrayList<>();
     List<Entry> all;
     synchronized (this) {
-      sizes.forEach(
-          (key, size) ->
-              records.add(new StateRecord.ReplicaSize(key.group(), key.app(), key.task(), size)));
+      sizes.forEach((key, size) ->
+          records.add(new StateRecord.ReplicaSize(key.group(), key.app(), key.task(), size)));
       baselines.forEach(
           (app, usual) -> records.add(new StateRecord.ResponseTime(app, usual.seconds())));
-      entries.forEach(
-          (target, entry) -> {
-            entry.answered.ifPresent(
-                count -> records.add(new StateRecord.AskedCount(target, count)));
-            entry.acted(target).ifPresent(records::add);
-            entry.latencyLimit.ifPresent(records::add);
-          });
+      entries.forEach((target, entry) -> {
+        entry.answered.ifPresent(count -> records.add(new StateRecord.AskedCount(target, count)));
+        entry.acted(target).ifPresent(records::add);
+        entry.latencyLimit.ifPresent(records::add);
+      });
       records.forEach(record -> store.save(record, now));
       all = List.copyOf(entries.values());
     }

@@ -97,11 +97,10 @@ final class LearnedState {
   }
 
   synchronized void save() {
-    unsaved.ifPresent(
-        since -> {
-          store.save(new StateRecord.Document(target, readVersion, author, document()), since);
-          savedRevision = revision();
-        });
+    unsaved.ifPresent(since -> {
+      store.save(new StateRecord.Document(target, readVersion, author, document()), since);
+      savedRevision = revision();
+    });
     unsaved = Optional.empty();
   }
 

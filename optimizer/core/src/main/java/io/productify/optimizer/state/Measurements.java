@@ -47,12 +47,11 @@ public record Measurements(
     Optional<LearnedLatency> own = latency.filter(known -> known.objective().equals(objective));
     return latencyLimit
         .filter(saved -> saved.latencySeconds() == objective.seconds())
-        .map(
-            saved ->
-                new LearnedLatency(
-                    objective,
-                    new LatencyCapacity(saved.requestsPerSecond(), true),
-                    own.map(LearnedLatency::estimatedAt).orElse(Instant.EPOCH)))
+        .map(saved ->
+            new LearnedLatency(
+                objective,
+                new LatencyCapacity(saved.requestsPerSecond(), true),
+                own.map(LearnedLatency::estimatedAt).orElse(Instant.EPOCH)))
         .or(() -> own);
   }
 
@@ -61,12 +60,9 @@ public record Measurements(
     Optional<StateRecord.LatencyLimit> limit =
         found
             .filter(learned -> learned.capacity().isLimit())
-            .map(
-                learned ->
-                    new StateRecord.LatencyLimit(
-                        learned.objective().seconds(),
-                        target,
-                        learned.capacity().requestsPerSecond()));
+            .map(learned ->
+                new StateRecord.LatencyLimit(
+                    learned.objective().seconds(), target, learned.capacity().requestsPerSecond()));
     return new Measurements(
         imputation, size, baseline, limit.or(() -> latencyLimit), found.or(() -> latency));
   }

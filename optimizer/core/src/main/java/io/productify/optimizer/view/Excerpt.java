@@ -32,14 +32,13 @@ public final class Excerpt {
     }
     StringBuilder line = new StringBuilder();
     text.codePoints()
-        .forEach(
-            character -> {
-              if (isUnseen(character)) {
-                escape(line, character);
-              } else {
-                line.appendCodePoint(character);
-              }
-            });
+        .forEach(character -> {
+          if (isUnseen(character)) {
+            escape(line, character);
+          } else {
+            line.appendCodePoint(character);
+          }
+        });
     return line.toString();
   }
 

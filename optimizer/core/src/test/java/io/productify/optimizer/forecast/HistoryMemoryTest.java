@@ -270,14 +270,13 @@ class HistoryMemoryTest {
             16);
     IntStream.range(0, 20_000)
         .parallel()
-        .forEach(
-            i ->
-                assertThat(
-                        shared
-                            .history(ScalingTarget.of("web", "app" + i % 16, ""), NOW)
-                            .toCompletableFuture()
-                            .join())
-                    .isSameAs(LoadHistory.NONE));
+        .forEach(i ->
+            assertThat(
+                    shared
+                        .history(ScalingTarget.of("web", "app" + i % 16, ""), NOW)
+                        .toCompletableFuture()
+                        .join())
+                .isSameAs(LoadHistory.NONE));
     assertThat(reads).hasValue(16);
   }
 

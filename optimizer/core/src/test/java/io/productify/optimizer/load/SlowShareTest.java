@@ -47,22 +47,20 @@ class SlowShareTest {
       double[] times = random.doubles(40).map(share -> share * share).toArray();
       List<TreeMap<Double, Double>> histograms =
           Stream.of(0, 20)
-              .map(
-                  first -> {
-                    TreeMap<Double, Double> within =
-                        new TreeMap<>(Map.of(Double.POSITIVE_INFINITY, 20.0));
-                    random
-                        .doubles(random.nextInt(6), 0, 1.5)
-                        .forEach(
-                            bound ->
-                                within.put(
-                                    bound,
-                                    (double)
-                                        Arrays.stream(times, first, first + 20)
-                                            .filter(time -> time <= bound)
-                                            .count()));
-                    return within;
-                  })
+              .map(first -> {
+                TreeMap<Double, Double> within =
+                    new TreeMap<>(Map.of(Double.POSITIVE_INFINITY, 20.0));
+                random
+                    .doubles(random.nextInt(6), 0, 1.5)
+                    .forEach(bound ->
+                        within.put(
+                            bound,
+                            (double)
+                                Arrays.stream(times, first, first + 20)
+                                    .filter(time -> time <= bound)
+                                    .count()));
+                return within;
+              })
               .toList();
       double latency = random.nextDouble();
 

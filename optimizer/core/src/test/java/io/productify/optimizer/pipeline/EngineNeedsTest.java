@@ -85,9 +85,8 @@ class EngineNeedsTest {
         (target, now) -> {
           signalReads++;
           Map<Signal, SignalReading.Sample> samples = new EnumMap<>(Signal.class);
-          signals.forEach(
-              (signal, value) ->
-                  samples.put(signal, new SignalReading.Sample(value, now.getEpochSecond())));
+          signals.forEach((signal, value) ->
+              samples.put(signal, new SignalReading.Sample(value, now.getEpochSecond())));
           return CompletableFuture.completedFuture(new SignalReading(samples));
         };
     SignalCollector clusterSignals =

@@ -62,9 +62,8 @@ class LostLoadTest {
             5,
             Signal.FAILED,
             0)
-        .forEach(
-            (signal, value) ->
-                idle.put(signal, new SignalReading.Sample(value, Pipelines.NOW.getEpochSecond())));
+        .forEach((signal, value) ->
+            idle.put(signal, new SignalReading.Sample(value, Pipelines.NOW.getEpochSecond())));
     return new PlanRequest(
         plain.target(),
         plain.check(),

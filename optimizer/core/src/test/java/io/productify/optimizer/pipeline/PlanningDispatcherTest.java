@@ -157,11 +157,10 @@ class PlanningDispatcherTest {
     VirtualScheduler time = new VirtualScheduler(Pipelines.NOW);
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
-            Pipelines.pipeline(
-                query -> {
-                  time.spend(Duration.ofMinutes(1));
-                  return Pipelines.source(Pipelines.window(900)).read(query);
-                }),
+            Pipelines.pipeline(query -> {
+              time.spend(Duration.ofMinutes(1));
+              return Pipelines.source(Pipelines.window(900)).read(query);
+            }),
             new PlanningDispatcher.Bounds(10, 59_000),
             new PlanningDispatcher.Clocks(() -> new DecisionStamp("id", Pipelines.NOW), time),
             Runnable::run);

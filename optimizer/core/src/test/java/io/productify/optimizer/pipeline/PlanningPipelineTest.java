@@ -256,11 +256,9 @@ class PlanningPipelineTest {
   @Test
   void anEmptyRequiredSeriesIsUnavailableAndNeverZeroDemand() {
     MetricsWindow empty = new MetricsWindow(TimeGrid.endingAt(Pipelines.NOW, 15, 240), Map.of());
-    assertThatThrownBy(
-            () ->
-                Pipelines.plan(
-                    Pipelines.pipeline(Pipelines.source(empty)),
-                    Pipelines.request(3, ONE_TO_TWENTY)))
+    assertThatThrownBy(() ->
+            Pipelines.plan(
+                Pipelines.pipeline(Pipelines.source(empty)), Pipelines.request(3, ONE_TO_TWENTY)))
         .isInstanceOf(CompletionException.class)
         .hasCauseInstanceOf(MetricsUnavailableException.class)
         .hasMessageContaining("pfy_total_requests");
@@ -275,10 +273,9 @@ class PlanningPipelineTest {
                 new MetricsReading(
                     Pipelines.window(100),
                     Optional.of(new io.productify.optimizer.load.Allocation(0, 0))));
-    assertThatThrownBy(
-            () ->
-                Pipelines.plan(
-                    Pipelines.pipeline(source), Pipelines.request(3, ONE_TO_TWENTY, options)))
+    assertThatThrownBy(() ->
+            Pipelines.plan(
+                Pipelines.pipeline(source), Pipelines.request(3, ONE_TO_TWENTY, options)))
         .hasCauseInstanceOf(InvalidCapacityException.class);
   }
 

@@ -51,18 +51,17 @@ class SlowResponsesTest {
 
   private PlanningPipeline pipeline() {
     SignalCollector clusterSignals =
-        Pipelines.signals(
-            (target, now) -> {
-              processorReads++;
-              return CompletableFuture.completedStage(
-                  processorPercent.isEmpty()
-                      ? SignalReading.NONE
-                      : new SignalReading(
-                          Map.of(
-                              Signal.AVERAGE_CPU,
-                              new SignalReading.Sample(
-                                  processorPercent.getAsDouble(), now.getEpochSecond()))));
-            });
+        Pipelines.signals((target, now) -> {
+          processorReads++;
+          return CompletableFuture.completedStage(
+              processorPercent.isEmpty()
+                  ? SignalReading.NONE
+                  : new SignalReading(
+                      Map.of(
+                          Signal.AVERAGE_CPU,
+                          new SignalReading.Sample(
+                              processorPercent.getAsDouble(), now.getEpochSecond()))));
+        });
     Proportional engine = new Proportional();
     return Pipelines.pipeline(
         Pipelines.sources(

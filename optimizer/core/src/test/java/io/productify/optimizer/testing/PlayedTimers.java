@@ -38,12 +38,11 @@ public final class PlayedTimers implements Scheduler {
   /** Runs the timers of this length that wait now. */
   public void expire(Duration delay) {
     Map.copyOf(waiting)
-        .forEach(
-            (key, task) -> {
-              if (task.delay().equals(delay) && waiting.remove(key, task)) {
-                task.work().run();
-              }
-            });
+        .forEach((key, task) -> {
+          if (task.delay().equals(delay) && waiting.remove(key, task)) {
+            task.work().run();
+          }
+        });
   }
 
   /** Runs each timer of this length as it is set, and returns the result that they bring about. */

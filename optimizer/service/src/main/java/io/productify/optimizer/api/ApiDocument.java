@@ -210,18 +210,17 @@ public final class ApiDocument implements OASFilter {
 
   private static Schema legal(Map<String, Object> keywords) {
     Schema schema = OASFactory.createSchema();
-    keywords.forEach(
-        (keyword, value) -> {
-          switch (keyword) {
-            case "type" ->
-                schema.addType(SchemaType.valueOf(value.toString().toUpperCase(Locale.ROOT)));
-            case "minimum" -> schema.setMinimum(new BigDecimal(value.toString()));
-            case "exclusiveMinimum" -> schema.setExclusiveMinimum(new BigDecimal(value.toString()));
-            case "maximum" -> schema.setMaximum(new BigDecimal(value.toString()));
-            case "enum" -> ((List<?>) value).forEach(schema::addEnumeration);
-            default -> throw new IllegalStateException(keyword + " has no place in the document");
-          }
-        });
+    keywords.forEach((keyword, value) -> {
+      switch (keyword) {
+        case "type" ->
+            schema.addType(SchemaType.valueOf(value.toString().toUpperCase(Locale.ROOT)));
+        case "minimum" -> schema.setMinimum(new BigDecimal(value.toString()));
+        case "exclusiveMinimum" -> schema.setExclusiveMinimum(new BigDecimal(value.toString()));
+        case "maximum" -> schema.setMaximum(new BigDecimal(value.toString()));
+        case "enum" -> ((List<?>) value).forEach(schema::addEnumeration);
+        default -> throw new IllegalStateException(keyword + " has no place in the document");
+      }
+    });
     return schema;
   }
 }

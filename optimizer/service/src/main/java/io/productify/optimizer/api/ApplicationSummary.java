@@ -89,10 +89,8 @@ public record ApplicationSummary(
           counts.current(),
           state.nextCount(now),
           ahead
-              .map(
-                  plan ->
-                      AheadBody.time(
-                          plan.grid().epochSecondAt(plan.decisiveStep(counts.current()))))
+              .map(plan ->
+                  AheadBody.time(plan.grid().epochSecondAt(plan.decisiveStep(counts.current()))))
               .orElse(null),
           limits.min(),
           limits.max());

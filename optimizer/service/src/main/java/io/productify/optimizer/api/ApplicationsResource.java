@@ -191,10 +191,9 @@ public final class ApplicationsResource {
           @PathParam("app")
           String app) {
     return book.find(group.equals("-") ? "" : group, app)
-        .map(
-            state ->
-                ApplicationBody.of(
-                    state, clock.instant(), evidence.simulated(), recorder.records(state.target())))
+        .map(state ->
+            ApplicationBody.of(
+                state, clock.instant(), evidence.simulated(), recorder.records(state.target())))
         .orElseThrow(NotFoundException::new);
   }
 

@@ -96,9 +96,8 @@ public record ApplicationsResponse(
                   .orElse(Double.NaN)),
           all.stream().mapToLong(state -> state.newest().counts().current()).sum(),
           all.stream()
-              .mapToLong(
-                  state ->
-                      state.scales() ? state.nextCount(now) : state.newest().counts().current())
+              .mapToLong(state ->
+                  state.scales() ? state.nextCount(now) : state.newest().counts().current())
               .sum(),
           day.hours(),
           ApplicationSummary.known(

@@ -112,11 +112,8 @@ public record AssistBody(
   Optional<Assist> read(List<Violation> violations) {
     List<Assist.Surplus> accounts = new ArrayList<>();
     if (surplus != null) {
-      surplus.forEach(
-          sent ->
-              Optional.ofNullable(sent)
-                  .flatMap(one -> one.read(violations))
-                  .ifPresent(accounts::add));
+      surplus.forEach(sent ->
+          Optional.ofNullable(sent).flatMap(one -> one.read(violations)).ifPresent(accounts::add));
     }
     return Optional.ofNullable(minReplicas)
         .map(count -> new Assist(count.intValue(), heldBy == null ? "" : heldBy, accounts));

@@ -109,18 +109,16 @@ public record CapacityBody(
         EvidenceBody.of(capacity.evidence()),
         capacity
             .drop()
-            .map(
-                drop ->
-                    new DropBody(AheadBody.time(drop.epochSecond()), drop.before(), drop.release()))
+            .map(drop ->
+                new DropBody(AheadBody.time(drop.epochSecond()), drop.before(), drop.release()))
             .orElse(null),
         capacity.points().get().stream()
-            .map(
-                point ->
-                    new PointBody(
-                        point.requestsPerSecond(),
-                        Math.round(point.requests()),
-                        point.badShare(),
-                        point.responseSeconds() > 0 ? 1000 * point.responseSeconds() : null))
+            .map(point ->
+                new PointBody(
+                    point.requestsPerSecond(),
+                    Math.round(point.requests()),
+                    point.badShare(),
+                    point.responseSeconds() > 0 ? 1000 * point.responseSeconds() : null))
             .toList());
   }
 }

@@ -111,8 +111,7 @@ final class DecisionParameters {
       return Optional.empty();
     }
     return text.map(after -> after.split("/", -1))
-        .map(
-            place ->
-                new DecisionQuery.Place(Instant.ofEpochMilli(Long.parseLong(place[0])), place[1]));
+        .map(place ->
+            new DecisionQuery.Place(Instant.ofEpochMilli(Long.parseLong(place[0])), place[1]));
   }
 }

@@ -90,16 +90,15 @@ final class ErrorDocument {
     }
     responses.getAPIResponses().entrySet().stream()
         .filter(response -> response.getKey().compareTo("400") >= 0)
-        .forEach(
-            response ->
-                response
-                    .getValue()
-                    .setContent(
-                        OASFactory.createContent()
-                            .addMediaType(
-                                "application/json",
-                                OASFactory.createMediaType()
-                                    .schema(OASFactory.createSchema().ref(NAME)))));
+        .forEach(response ->
+            response
+                .getValue()
+                .setContent(
+                    OASFactory.createContent()
+                        .addMediaType(
+                            "application/json",
+                            OASFactory.createMediaType()
+                                .schema(OASFactory.createSchema().ref(NAME)))));
   }
 
   private static void add(APIResponses responses, String status, String description) {

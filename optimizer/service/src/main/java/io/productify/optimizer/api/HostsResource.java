@@ -84,10 +84,9 @@ public final class HostsResource {
 
   private static Map<String, NodeUsage> usage(Map<String, @Nullable NodeBody> nodes) {
     Map<String, NodeUsage> usage = new HashMap<>();
-    nodes.forEach(
-        (name, node) ->
-            usage.put(
-                name, node == null ? new NodeUsage(Use.UNKNOWN, Optional.empty()) : node.usage()));
+    nodes.forEach((name, node) ->
+        usage.put(
+            name, node == null ? new NodeUsage(Use.UNKNOWN, Optional.empty()) : node.usage()));
     return usage;
   }
 
@@ -137,11 +136,10 @@ public final class HostsResource {
     }
     NodeScaleIn check = request.nodes() == null ? scaleIn : scaleIn.among(usage(request.nodes()));
     return Uni.createFrom()
-        .completionStage(
-            () ->
-                Boolean.TRUE.equals(request.capacityOnly())
-                    ? check.capacity(pool, node, clock.instant())
-                    : check.answer(pool, node, clock.instant()))
+        .completionStage(() ->
+            Boolean.TRUE.equals(request.capacityOnly())
+                ? check.capacity(pool, node, clock.instant())
+                : check.answer(pool, node, clock.instant()))
         .map(Response::of);
   }
 }

@@ -45,14 +45,13 @@ public record LinksBody(
             .map(one -> new Links.Service(text(one.name), given(one.ports).toList()))
             .toList(),
         given(routes)
-            .map(
-                one ->
-                    new Links.Route(
-                        text(one.kind),
-                        text(one.namespace),
-                        text(one.name),
-                        given(one.rules).map(Long::intValue).toList(),
-                        Boolean.TRUE.equals(one.whole)))
+            .map(one ->
+                new Links.Route(
+                    text(one.kind),
+                    text(one.namespace),
+                    text(one.name),
+                    given(one.rules).map(Long::intValue).toList(),
+                    Boolean.TRUE.equals(one.whole)))
             .toList(),
         Boolean.TRUE.equals(elsewhere));
   }

@@ -107,14 +107,13 @@ public final class LoadMatchResource {
     return Uni.createFrom()
         .completionStage(() -> search.find(SHARED_FOR))
         .emitOn(Infrastructure.getDefaultWorkerPool())
-        .map(
-            all ->
-                loads.choose(
-                    workload,
-                    Optional.ofNullable(asked.links()).map(LinksBody::toLinks).orElse(Links.NONE),
-                    all,
-                    Objects.requireNonNullElse(asked.chosen(), ""),
-                    clock.instant()))
+        .map(all ->
+            loads.choose(
+                workload,
+                Optional.ofNullable(asked.links()).map(LinksBody::toLinks).orElse(Links.NONE),
+                all,
+                Objects.requireNonNullElse(asked.chosen(), ""),
+                clock.instant()))
         .map(WorkloadLoadResponse::of);
   }
 }

@@ -75,11 +75,10 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
     if (sources.firstTokenSeconds(request.target().identity().loadOrDefault()).isPresent()) {
       NOT_OF_MODELS.stream()
           .filter(typed::containsKey)
-          .forEach(
-              parameter ->
-                  refuse.accept(
-                      parameter,
-                      "has no effect on model servers, whose capacity is measured from their token time: remove it"));
+          .forEach(parameter ->
+              refuse.accept(
+                  parameter,
+                  "has no effect on model servers, whose capacity is measured from their token time: remove it"));
       Object level = typed.get(Parameter.SERVICE_LEVEL);
       if (level != null
           && (level.equals(0.0)
@@ -97,11 +96,10 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
     if (request.target().isCpu()) {
       NOT_OF_CPU.stream()
           .filter(typed::containsKey)
-          .forEach(
-              parameter ->
-                  refuse.accept(
-                      parameter,
-                      "has no effect on the load cpu, whose setting is max_cpu_utilization: remove it"));
+          .forEach(parameter ->
+              refuse.accept(
+                  parameter,
+                  "has no effect on the load cpu, whose setting is max_cpu_utilization: remove it"));
       if (Double.valueOf(0).equals(typed.get(Parameter.SERVICE_LEVEL))) {
         refuse.accept(
             Parameter.SERVICE_LEVEL, "must be above 0 for the load cpu; without it, it is 99.9");
@@ -116,11 +114,10 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
       }
       Stream.concat(OF_WORKERS.stream(), OF_CPU.stream())
           .filter(typed::containsKey)
-          .forEach(
-              parameter ->
-                  withoutMeasuring(parameter, request)
-                      .or(() -> withoutCpu(request).filter(any -> OF_CPU.contains(parameter)))
-                      .ifPresent(why -> refuse.accept(parameter, why)));
+          .forEach(parameter ->
+              withoutMeasuring(parameter, request)
+                  .or(() -> withoutCpu(request).filter(any -> OF_CPU.contains(parameter)))
+                  .ifPresent(why -> refuse.accept(parameter, why)));
       return violations;
     }
     PlanningParameters parameters = new PlanningParameters(configured, typed);
@@ -144,10 +141,8 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
     }
     OF_REQUESTS.stream()
         .filter(typed::containsKey)
-        .forEach(
-            parameter ->
-                refuse.accept(
-                    parameter, "has no effect on a queue, whose SLO is max_wait: remove it"));
+        .forEach(parameter ->
+            refuse.accept(parameter, "has no effect on a queue, whose SLO is max_wait: remove it"));
     return violations;
   }
 

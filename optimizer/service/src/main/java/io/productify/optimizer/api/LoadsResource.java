@@ -78,14 +78,13 @@ public final class LoadsResource {
   public Uni<LoadsResponse> loads() {
     return Uni.createFrom()
         .completionStage(() -> search.find(Duration.ZERO))
-        .map(
-            all ->
-                new LoadsResponse(
-                    all.size(),
-                    all.stream()
-                        .limit(MAX_LISTED)
-                        .map(found -> FoundLoadBody.of(found, platform))
-                        .toList(),
-                    platform.instruction()));
+        .map(all ->
+            new LoadsResponse(
+                all.size(),
+                all.stream()
+                    .limit(MAX_LISTED)
+                    .map(found -> FoundLoadBody.of(found, platform))
+                    .toList(),
+                platform.instruction()));
   }
 }

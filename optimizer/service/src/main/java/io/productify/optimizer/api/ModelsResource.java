@@ -77,11 +77,8 @@ public final class ModelsResource {
     List<CachedFit> wanted =
         fits.fits().stream()
             .filter(fit -> group == null || fit.target().group().equals(group))
-            .filter(
-                fit ->
-                    app == null
-                        || fit.target().app().equals(app)
-                        || fit.target().name().equals(app))
+            .filter(fit ->
+                app == null || fit.target().app().equals(app) || fit.target().name().equals(app))
             .toList();
     return ModelsResponse.of(engines, book, page.partOf(wanted, CachedFit::target));
   }

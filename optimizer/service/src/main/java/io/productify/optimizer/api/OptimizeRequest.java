@@ -330,22 +330,20 @@ public record OptimizeRequest(
   private Map<Parameter, Object> parameters(List<Violation> violations) {
     Map<Parameter, Object> parameters = new EnumMap<>(Parameter.class);
     overridesOrNone()
-        .forEach(
-            (key, value) -> {
-              Optional<Parameter> parameter = Parameter.of(key);
-              try {
-                parameter.ifPresent(known -> parameters.put(known, known.accept(plain(value))));
-              } catch (IllegalArgumentException e) {
-                violations.add(new Violation("overrides." + key, String.valueOf(e.getMessage())));
-              }
-              if (parameter.isEmpty() && !isPolicyField(key)) {
-                violations.add(
-                    new Violation(
-                        "overrides." + Excerpt.of(key),
-                        "is unknown%s, known are %s"
-                            .formatted(Parameter.hint(key), Parameter.keys())));
-              }
-            });
+        .forEach((key, value) -> {
+          Optional<Parameter> parameter = Parameter.of(key);
+          try {
+            parameter.ifPresent(known -> parameters.put(known, known.accept(plain(value))));
+          } catch (IllegalArgumentException e) {
+            violations.add(new Violation("overrides." + key, String.valueOf(e.getMessage())));
+          }
+          if (parameter.isEmpty() && !isPolicyField(key)) {
+            violations.add(
+                new Violation(
+                    "overrides." + Excerpt.of(key),
+                    "is unknown%s, known are %s".formatted(Parameter.hint(key), Parameter.keys())));
+          }
+        });
     return parameters;
   }
 
@@ -353,12 +351,11 @@ public record OptimizeRequest(
   private Map<String, Object> policyFields() {
     Map<String, Object> fields = new HashMap<>();
     overridesOrNone()
-        .forEach(
-            (key, value) -> {
-              if (isPolicyField(key)) {
-                fields.put(key, plain(value));
-              }
-            });
+        .forEach((key, value) -> {
+          if (isPolicyField(key)) {
+            fields.put(key, plain(value));
+          }
+        });
     return fields;
   }
 

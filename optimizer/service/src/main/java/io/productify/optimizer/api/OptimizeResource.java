@@ -124,10 +124,9 @@ public final class OptimizeResource {
         .inTime(reader.planRequest(body, tokenInHeader))
         .map(request -> dryRun ? request.asDryRun() : request)
         .chain(request -> plan(request, arrivedNanos))
-        .map(
-            decision ->
-                OptimizeResponse.of(
-                    decision, nodes, explain ? ExplanationBody.of(decision, tailPoints) : null))
+        .map(decision ->
+            OptimizeResponse.of(
+                decision, nodes, explain ? ExplanationBody.of(decision, tailPoints) : null))
         .map(response -> respond(response, tokenInHeader));
   }
 

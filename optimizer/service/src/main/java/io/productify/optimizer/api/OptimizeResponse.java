@@ -181,11 +181,10 @@ public record OptimizeResponse(
         decision
             .ruleInput()
             .map(ruleInput -> ruleInput.policy().pool())
-            .flatMap(
-                pool ->
-                    nodes
-                        .of(decision.request().target(), pool)
-                        .map(need -> new HostsBody(pool, need.replicas(), need.text())))
+            .flatMap(pool ->
+                nodes
+                    .of(decision.request().target(), pool)
+                    .map(need -> new HostsBody(pool, need.replicas(), need.text())))
             .orElse(null),
         RulesBody.of(decision),
         dryRun ? AheadBody.of(PlanProjection.of(decision)) : null,

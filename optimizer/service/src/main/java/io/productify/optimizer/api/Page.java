@@ -84,9 +84,8 @@ record Page(int limit, Optional<ScalingTarget> after) {
   <T> Part<T> partOf(List<T> all, Function<T, ScalingTarget> application) {
     List<T> rest =
         all.stream()
-            .filter(
-                entry ->
-                    after.isEmpty() || ORDER.compare(application.apply(entry), after.get()) > 0)
+            .filter(entry ->
+                after.isEmpty() || ORDER.compare(application.apply(entry), after.get()) > 0)
             .limit(limit + 1L)
             .toList();
     if (rest.size() <= limit) {

@@ -44,12 +44,11 @@ public final class Planner {
   Uni<PlanRequest> inTime(Uni<PlanRequest> reading) {
     Uni<PlanRequest> overdue =
         Uni.createFrom()
-            .emitter(
-                limit -> {
-                  Runnable refuse =
-                      () -> limit.fail(new OverloadedException("too many bodies wait to be read"));
-                  limit.onTermination(scheduler.schedule(dispatcher.timeLimit(), refuse)::cancel);
-                });
+            .emitter(limit -> {
+              Runnable refuse =
+                  () -> limit.fail(new OverloadedException("too many bodies wait to be read"));
+              limit.onTermination(scheduler.schedule(dispatcher.timeLimit(), refuse)::cancel);
+            });
     return Uni.join().first(overdue, reading).toTerminate();
   }
 }

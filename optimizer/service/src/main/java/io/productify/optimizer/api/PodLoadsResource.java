@@ -76,13 +76,11 @@ public final class PodLoadsResource {
     String namespace = Objects.requireNonNullElse(asked.namespace(), "default");
     return Uni.createFrom()
         .completionStage(() -> loads.of(namespace, pods, clock.instant()))
-        .map(
-            all ->
-                new PodLoadsResponse(
-                    all.entrySet().stream()
-                        .map(pod -> new PodLoad(pod.getKey(), pod.getValue()))
-                        .sorted(
-                            Comparator.comparingDouble(PodLoad::load).thenComparing(PodLoad::name))
-                        .toList()));
+        .map(all ->
+            new PodLoadsResponse(
+                all.entrySet().stream()
+                    .map(pod -> new PodLoad(pod.getKey(), pod.getValue()))
+                    .sorted(Comparator.comparingDouble(PodLoad::load).thenComparing(PodLoad::name))
+                    .toList()));
   }
 }

@@ -42,10 +42,8 @@ public record QualityBody(double bandWanted, double bandAsked, List<HorizonBody>
           time(quality.modelsSince()),
           quality
               .lastDrop()
-              .map(
-                  drop ->
-                      new RefitBody(
-                          Instant.ofEpochSecond(drop.epochSecond()).toString(), drop.score()))
+              .map(drop ->
+                  new RefitBody(Instant.ofEpochSecond(drop.epochSecond()).toString(), drop.score()))
               .orElse(null));
     }
 

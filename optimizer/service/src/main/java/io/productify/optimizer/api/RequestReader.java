@@ -278,9 +278,8 @@ final class RequestReader {
   private static String wrongType(JsonMappingException e) {
     String path =
         e.getPath().stream()
-            .map(
-                step ->
-                    step.getFieldName() == null ? "[" + step.getIndex() + "]" : step.getFieldName())
+            .map(step ->
+                step.getFieldName() == null ? "[" + step.getIndex() + "]" : step.getFieldName())
             .collect(Collectors.joining("."))
             .replace(".[", "[");
     return path.isEmpty() ? "expected a JSON object" : path + " has the wrong type";

@@ -38,12 +38,11 @@ public record RulesBody(long warmUpSeconds, List<ScaleDownBlocker> scaleDownBloc
   private static RulesBody of(Decision decision, RuleInput input) {
     List<ScaleDownBlocker> blockers = new ArrayList<>();
     ReactiveRules.scaleDownBlockers(input, decision.load().isPresent())
-        .forEach(
-            one ->
-                blockers.add(
-                    new ScaleDownBlocker(
-                        one.text().replace("nothing to do: ", ""),
-                        one.blockedBy().filter(Block.MISSING_SIGNAL::equals).isPresent())));
+        .forEach(one ->
+            blockers.add(
+                new ScaleDownBlocker(
+                    one.text().replace("nothing to do: ", ""),
+                    one.blockedBy().filter(Block.MISSING_SIGNAL::equals).isPresent())));
     decision.served().doubt().ifPresent(why -> blockers.add(new ScaleDownBlocker(why, false)));
     return new RulesBody(
         input.policy().duration(PolicyField.WARM_UP_SECONDS).toSeconds(), blockers);

@@ -157,10 +157,8 @@ class DecisionBeans {
     return (target, check, counts, reason) ->
         store
             .writer()
-            .ifPresent(
-                writer ->
-                    writer.add(
-                        DecisionSummary.ofEvent(stamps.get(), target, check, counts, reason)));
+            .ifPresent(writer ->
+                writer.add(DecisionSummary.ofEvent(stamps.get(), target, check, counts, reason)));
   }
 
   @Produces
@@ -197,12 +195,11 @@ class DecisionBeans {
       Clock clock) {
     store
         .writer()
-        .ifPresent(
-            writer -> {
-              show(writer, meters);
-              writer.whenEmpty(() -> states.saveAgain(clock.instant()));
-              writer.start(states::restore);
-            });
+        .ifPresent(writer -> {
+          show(writer, meters);
+          writer.whenEmpty(() -> states.saveAgain(clock.instant()));
+          writer.start(states::restore);
+        });
   }
 
   private static void show(LogWriter writer, MeterRegistry meters) {
@@ -254,9 +251,8 @@ class DecisionBeans {
   StateStore stateStore(Store store, PlanningBeans.Threads threads, Scheduler scheduler) {
     return store
         .writer()
-        .<StateStore>map(
-            writer ->
-                new SqlStateStore(writer, threads.late(), config.requestTimeoutMs(), scheduler))
+        .<StateStore>map(writer ->
+            new SqlStateStore(writer, threads.late(), config.requestTimeoutMs(), scheduler))
         .orElse(StateStore.NONE);
   }
 

@@ -117,24 +117,22 @@ class GuardBeans {
 
   private PoolRules poolRules() {
     OptimizerConfig.HostKeys keys = config.hosts();
-    return checked(
-        () ->
-            new PoolRules(
-                keys.pendingCycles(),
-                Duration.ofSeconds(keys.releaseSeconds()),
-                Duration.ofSeconds(keys.cooldownSeconds()),
-                FORGET_DEMAND));
+    return checked(() ->
+        new PoolRules(
+            keys.pendingCycles(),
+            Duration.ofSeconds(keys.releaseSeconds()),
+            Duration.ofSeconds(keys.cooldownSeconds()),
+            FORGET_DEMAND));
   }
 
   private ScaleInCheck.Rules scaleInRules() {
     OptimizerConfig.HostKeys keys = config.hosts();
-    return checked(
-        () ->
-            new ScaleInCheck.Rules(
-                Duration.ofSeconds(keys.scaleInAfterOutSeconds()),
-                Duration.ofSeconds(keys.scaleInCooldownSeconds()),
-                keys.minNodes(),
-                keys.reboundThreshold()));
+    return checked(() ->
+        new ScaleInCheck.Rules(
+            Duration.ofSeconds(keys.scaleInAfterOutSeconds()),
+            Duration.ofSeconds(keys.scaleInCooldownSeconds()),
+            keys.minNodes(),
+            keys.reboundThreshold()));
   }
 
   /** Adds the prefix of the keys to the message of an invalid value. */

@@ -128,12 +128,11 @@ class PlanningBeans {
     ClassLoader classes = Thread.currentThread().getContextClassLoader();
     return new Threads(
         new ThreadPoolExecutor(count, count, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>()),
-        Executors.newSingleThreadExecutor(
-            task -> {
-              Thread thread = new Thread(task, "late");
-              thread.setContextClassLoader(classes);
-              return thread;
-            }));
+        Executors.newSingleThreadExecutor(task -> {
+          Thread thread = new Thread(task, "late");
+          thread.setContextClassLoader(classes);
+          return thread;
+        }));
   }
 
   void close(@Disposes Threads threads) {

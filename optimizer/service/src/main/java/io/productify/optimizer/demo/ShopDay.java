@@ -47,13 +47,12 @@ final class ShopDay implements DemoShop.Story {
     DayTable table = new DayTable(terminal, day);
     table.head();
     long began = System.nanoTime();
-    replay.run(
-        steps -> {
-          clock.accept(Day.START.toInstant(zone).plus(Day.STEP.multipliedBy(steps - 1L)));
-          table.row(steps - 1, replicas());
-          played = Arrays.copyOf(replicas(), steps);
-          LockSupport.parkNanos(began + steps * PACE.toNanos() - System.nanoTime());
-        });
+    replay.run(steps -> {
+      clock.accept(Day.START.toInstant(zone).plus(Day.STEP.multipliedBy(steps - 1L)));
+      table.row(steps - 1, replicas());
+      played = Arrays.copyOf(replicas(), steps);
+      LockSupport.parkNanos(began + steps * PACE.toNanos() - System.nanoTime());
+    });
     table.summary(replicas(), console.states().get(0).slo().orElseThrow().served());
   }
 

@@ -129,11 +129,10 @@ final class AppGauges {
     void count(Decision answer) {
       answer
           .bindingLimits()
-          .ifPresent(
-              binding -> {
-                plans.ifPresent(Counter::increment);
-                binding.stream().map(limited::get).forEach(Counter::increment);
-              });
+          .ifPresent(binding -> {
+            plans.ifPresent(Counter::increment);
+            binding.stream().map(limited::get).forEach(Counter::increment);
+          });
     }
 
     /** Counts a refusal once, however many requests report it. */

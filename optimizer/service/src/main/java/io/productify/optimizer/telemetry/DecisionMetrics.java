@@ -103,9 +103,8 @@ public final class DecisionMetrics implements DecisionListener {
         .forEach(kind -> remarks(kind).increment());
     decision.plan().notes().stream()
         .filter(note -> note.kind() == Plan.Note.Kind.PRICES_RAISED)
-        .forEach(
-            note ->
-                warn("%s in group '%s': %s".formatted(target.app(), target.group(), note.text())));
+        .forEach(note ->
+            warn("%s in group '%s': %s".formatted(target.app(), target.group(), note.text())));
   }
 
   /** Logs a warning once. After {@value #MAX_LOGGED} others it may be logged again. */

@@ -44,10 +44,9 @@ record TlsFiles(Path cert, Path key, Optional<Path> clientCa) {
   }
 
   private static Path required(String key, Optional<Path> file) {
-    return file.orElseThrow(
-        () ->
-            new IllegalArgumentException(
-                key + " is unset: TLS needs both " + CERT_FILE + " and " + KEY_FILE));
+    return file.orElseThrow(() ->
+        new IllegalArgumentException(
+            key + " is unset: TLS needs both " + CERT_FILE + " and " + KEY_FILE));
   }
 
   List<Path> all() {

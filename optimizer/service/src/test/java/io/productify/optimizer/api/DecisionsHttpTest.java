@@ -257,15 +257,14 @@ class DecisionsHttpTest {
     String event = Files.readString(Path.of("../../docs/contract/event.json"));
     given().contentType(ContentType.JSON).body(event).post("/events").then().statusCode(401);
     Map.of("{}", 422, event, 204)
-        .forEach(
-            (body, status) ->
-                given()
-                    .header("Authorization", "Bearer right")
-                    .contentType(ContentType.JSON)
-                    .body(body)
-                    .post("/events")
-                    .then()
-                    .statusCode(status));
+        .forEach((body, status) ->
+            given()
+                .header("Authorization", "Bearer right")
+                .contentType(ContentType.JSON)
+                .body(body)
+                .post("/events")
+                .then()
+                .statusCode(status));
 
     JsonPath logged = awaited("?group=shop_web", 1).setRootPath("decisions[0]");
     assertThat(logged.getString("app")).isEqualTo("shop@swarm");
@@ -277,15 +276,14 @@ class DecisionsHttpTest {
   void theOutcomeOfTheContractJoinsItsDecision() throws IOException, InterruptedException {
     String path = "/decisions/" + optimize("outcome", 3) + "/outcome";
     Map.of("{}", 422, Files.readString(Path.of("../../docs/contract/outcome.json")), 204)
-        .forEach(
-            (body, status) ->
-                given()
-                    .header("Authorization", "Bearer right")
-                    .contentType(ContentType.JSON)
-                    .body(body)
-                    .post(path)
-                    .then()
-                    .statusCode(status));
+        .forEach((body, status) ->
+            given()
+                .header("Authorization", "Bearer right")
+                .contentType(ContentType.JSON)
+                .body(body)
+                .post(path)
+                .then()
+                .statusCode(status));
     // Rows are written in their order.
     optimize("outcome", 4);
 

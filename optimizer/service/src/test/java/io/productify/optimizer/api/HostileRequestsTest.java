@@ -256,14 +256,13 @@ class HostileRequestsTest {
 
   private static List<Socket> answered(List<Socket> sockets) {
     return sockets.stream()
-        .filter(
-            socket -> {
-              try {
-                return socket.getInputStream().available() > 0;
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            })
+        .filter(socket -> {
+          try {
+            return socket.getInputStream().available() > 0;
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        })
         .toList();
   }
 

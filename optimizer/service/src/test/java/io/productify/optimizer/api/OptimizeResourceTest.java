@@ -593,13 +593,12 @@ class OptimizeResourceTest {
     for (JsonNode error : JSON.readTree(new File("../../docs/contract/errors.json"))) {
       String code = error.at("/body/error").asText();
       assertThat(API_ERRORS)
-          .anySatisfy(
-              known -> {
-                assertThat(known.code().label()).isEqualTo(code);
-                assertThat(known.code().status()).isEqualTo(error.get("status").asInt());
-                assertThat(known.body().keySet())
-                    .containsExactlyElementsOf(fieldsOf(error.get("body")));
-              });
+          .anySatisfy(known -> {
+            assertThat(known.code().label()).isEqualTo(code);
+            assertThat(known.code().status()).isEqualTo(error.get("status").asInt());
+            assertThat(known.body().keySet())
+                .containsExactlyElementsOf(fieldsOf(error.get("body")));
+          });
     }
   }
 

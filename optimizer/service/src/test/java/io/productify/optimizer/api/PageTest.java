@@ -55,14 +55,13 @@ class PageTest {
   void anotherLimitIsRefused(String limit) {
     assertThatExceptionOfType(ApiException.class)
         .isThrownBy(() -> Page.of(limit, null))
-        .satisfies(
-            e ->
-                assertThat(e.body())
-                    .containsEntry(
-                        "violations",
-                        List.of(
-                            new Violation(
-                                "limit", "must be a whole number from 1 to 1000, was " + limit))));
+        .satisfies(e ->
+            assertThat(e.body())
+                .containsEntry(
+                    "violations",
+                    List.of(
+                        new Violation(
+                            "limit", "must be a whole number from 1 to 1000, was " + limit))));
   }
 
   @ParameterizedTest

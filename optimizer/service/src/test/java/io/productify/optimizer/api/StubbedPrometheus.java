@@ -148,11 +148,9 @@ public final class StubbedPrometheus implements QuarkusTestResourceLifecycleMana
     long newest = Math.floorDiv(StoppedClock.now().getEpochSecond(), STEP_SECONDS) * STEP_SECONDS;
     String values =
         LongStream.range(0, POINTS)
-            .mapToObj(
-                i ->
-                    "[%d,\"%s\"]"
-                        .formatted(
-                            newest - (POINTS - 1 - i) * STEP_SECONDS, value.applyAsDouble(i)))
+            .mapToObj(i ->
+                "[%d,\"%s\"]"
+                    .formatted(newest - (POINTS - 1 - i) * STEP_SECONDS, value.applyAsDouble(i)))
             .collect(Collectors.joining(","));
     LOAD.put(
         metric,

@@ -31,15 +31,14 @@ class ShadowThreadsTest {
     try (ShadowThreads threads = threads("hold", "proportional")) {
       assertThat(threads.lanes())
           .hasSize(2)
-          .allSatisfy(
-              lane -> {
-                CompletableFuture<Thread> seen = new CompletableFuture<>();
-                lane.executor().execute(() -> seen.complete(Thread.currentThread()));
-                Thread thread = seen.join();
-                assertThat(thread.isDaemon()).isTrue();
-                assertThat(thread.getPriority()).isEqualTo(Thread.MIN_PRIORITY);
-                assertThat(thread.getName()).isEqualTo("shadow-" + lane.engine().name());
-              });
+          .allSatisfy(lane -> {
+            CompletableFuture<Thread> seen = new CompletableFuture<>();
+            lane.executor().execute(() -> seen.complete(Thread.currentThread()));
+            Thread thread = seen.join();
+            assertThat(thread.isDaemon()).isTrue();
+            assertThat(thread.getPriority()).isEqualTo(Thread.MIN_PRIORITY);
+            assertThat(thread.getName()).isEqualTo("shadow-" + lane.engine().name());
+          });
     }
   }
 
@@ -77,11 +76,10 @@ class ShadowThreadsTest {
         .lanes()
         .get(0)
         .executor()
-        .execute(
-            () -> {
-              hanging.complete(Thread.currentThread());
-              awaitWhateverComes(hung);
-            });
+        .execute(() -> {
+          hanging.complete(Thread.currentThread());
+          awaitWhateverComes(hung);
+        });
     Thread thread = hanging.join();
     threads.close();
     assertThat(thread.isAlive()).as("it hangs on, and nobody waits for it").isTrue();

@@ -74,11 +74,10 @@ public final class AssistedHpa implements Autoscaler {
     if (state.needsPlan(now)) {
       installation
           .answer(request(snapshot, count))
-          .ifPresent(
-              decision -> {
-                state = state.keeping(SimulatedPlugin.planOf(decision), now);
-                account(decision, snapshot, count, now.time());
-              });
+          .ifPresent(decision -> {
+            state = state.keeping(SimulatedPlugin.planOf(decision), now);
+            account(decision, snapshot, count, now.time());
+          });
     }
     Result result =
         follower.follow(

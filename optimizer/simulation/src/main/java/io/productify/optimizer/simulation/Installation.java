@@ -206,11 +206,10 @@ public final class Installation {
 
   /** Lets the optimizer save its state, as before a clean stop. */
   public void saveAll() {
-    active.ifPresent(
-        instance -> {
-          instance.states().saveAll();
-          instance.connection().write();
-        });
+    active.ifPresent(instance -> {
+      instance.states().saveAll();
+      instance.connection().write();
+    });
   }
 
   /** Returns the answer to a request; empty if the optimizer is down, or has no metrics. */

@@ -48,10 +48,8 @@ public record InventedFleet(int firstSeed, int size) implements FleetSource {
 
   private List<String> names() {
     return IntStream.range(0, size)
-        .mapToObj(
-            i ->
-                NAMES.get(i % NAMES.size())
-                    + (i < NAMES.size() ? "" : "-" + (1 + i / NAMES.size())))
+        .mapToObj(i ->
+            NAMES.get(i % NAMES.size()) + (i < NAMES.size() ? "" : "-" + (1 + i / NAMES.size())))
         .toList();
   }
 
@@ -62,16 +60,15 @@ public record InventedFleet(int firstSeed, int size) implements FleetSource {
   @Override
   public List<FoundLoad> loads(Instant at) {
     return names().stream()
-        .map(
-            name ->
-                new FoundLoad(
-                        new NamedLoad("istio", name),
-                        NAMESPACE,
-                        List.of(),
-                        Double.NaN,
-                        OptionalInt.empty(),
-                        false)
-                    .with(FoundLoad.Counter.PROXY))
+        .map(name ->
+            new FoundLoad(
+                    new NamedLoad("istio", name),
+                    NAMESPACE,
+                    List.of(),
+                    Double.NaN,
+                    OptionalInt.empty(),
+                    false)
+                .with(FoundLoad.Counter.PROXY))
         .toList();
   }
 
@@ -99,19 +96,17 @@ public record InventedFleet(int firstSeed, int size) implements FleetSource {
             .withoutOptimizer()
             .takeWhile(step -> step.epochSecond() < grid.endEpochSecond())
             .collect(
-                Collectors.groupingBy(
-                    step ->
-                        Math.floorDiv(
-                            step.epochSecond() - grid.epochSecondAt(-1), grid.stepSeconds())));
+                Collectors.groupingBy(step ->
+                    Math.floorDiv(
+                        step.epochSecond() - grid.epochSecondAt(-1), grid.stepSeconds())));
     Function<ToDoubleFunction<Step>, double[]> means =
         value ->
             LongStream.range(0, grid.length())
-                .mapToDouble(
-                    point ->
-                        byPoint.getOrDefault(point, List.of()).stream()
-                            .mapToDouble(value)
-                            .average()
-                            .orElse(Double.NaN))
+                .mapToDouble(point ->
+                    byPoint.getOrDefault(point, List.of()).stream()
+                        .mapToDouble(value)
+                        .average()
+                        .orElse(Double.NaN))
                 .toArray();
     double[] requests = means.apply(step -> step.traffic().counted().requests());
     return new UsageHistory(

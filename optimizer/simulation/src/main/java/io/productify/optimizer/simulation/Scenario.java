@@ -531,15 +531,14 @@ public final class Scenario {
         + (earlierCount.isPresent() ? " on " + earlierCount.getAsInt() + " replicas" : "")
         + events.stream()
             .sorted(Comparator.comparingLong(Event::second))
-            .map(
-                event ->
-                    String.format(
-                        Locale.ROOT,
-                        "%n%s %s %.2f for %d s",
-                        clock(event.second()),
-                        event.fault(),
-                        event.amount(),
-                        event.lengthSeconds()))
+            .map(event ->
+                String.format(
+                    Locale.ROOT,
+                    "%n%s %s %.2f for %d s",
+                    clock(event.second()),
+                    event.fault(),
+                    event.amount(),
+                    event.lengthSeconds()))
             .collect(Collectors.joining());
   }
 }

@@ -114,10 +114,9 @@ public final class SimulatedStore {
       if (!isAway()) {
         rows.values().stream()
             .filter(row -> !row.writer().equals(this))
-            .filter(
-                row ->
-                    row.record() instanceof StateRecord.Document
-                        || !waiting.containsKey(row.record().key()))
+            .filter(row ->
+                row.record() instanceof StateRecord.Document
+                    || !waiting.containsKey(row.record().key()))
             .map(Row::record)
             .forEach(restore);
       }

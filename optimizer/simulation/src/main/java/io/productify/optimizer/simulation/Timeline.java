@@ -80,11 +80,10 @@ public final class Timeline {
   /** Returns a line for each step with a change or a lost attempt, and for the last one. */
   public List<String> lines() {
     return IntStream.range(0, steps.size())
-        .filter(
-            i ->
-                steps.get(i).change() != 0
-                    || steps.get(i).traffic().lostAttempts() > 0
-                    || i == steps.size() - 1)
+        .filter(i ->
+            steps.get(i).change() != 0
+                || steps.get(i).traffic().lostAttempts() > 0
+                || i == steps.size() - 1)
         .mapToObj(this::line)
         .toList();
   }

@@ -75,10 +75,8 @@ class ClientsViewTest {
   @ValueSource(strings = {"30s", "2m", "6m"})
   void itsBurstsBuyNoMore(String length) {
     IntStream.range(1, 7)
-        .forEach(
-            i ->
-                scenario.with(
-                    RATE_LIMITED.of(100.0 * (1 + i % 3)).at(8 * i + "m").lasting(length)));
+        .forEach(i ->
+            scenario.with(RATE_LIMITED.of(100.0 * (1 + i % 3)).at(8 * i + "m").lasting(length)));
 
     Timeline all = typed().start().play("1h");
 

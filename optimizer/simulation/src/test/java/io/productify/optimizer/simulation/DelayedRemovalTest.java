@@ -21,14 +21,12 @@ class DelayedRemovalTest {
             .start();
 
     assertThat(Stream.generate(shop::step).limit(60).flatMap(step -> step.decision().stream()))
-        .filteredOn(
-            decision ->
-                decision.plan().corrections().stream()
-                    .anyMatch(each -> each.kind() == SafePlan.Correction.Kind.REMOVAL))
+        .filteredOn(decision ->
+            decision.plan().corrections().stream()
+                .anyMatch(each -> each.kind() == SafePlan.Correction.Kind.REMOVAL))
         .isNotEmpty()
-        .allMatch(
-            decision ->
-                decision.price().orElseThrow().replicas()
-                    > decision.plan().plan().orElseThrow().price().orElseThrow().replicas());
+        .allMatch(decision ->
+            decision.price().orElseThrow().replicas()
+                > decision.plan().plan().orElseThrow().price().orElseThrow().replicas());
   }
 }

@@ -130,10 +130,9 @@ class HealingTest {
     double[] ratios =
         LongStream.range(0, Math.max(10, seeds().count()))
             .map(i -> i + seeds().min().orElseThrow())
-            .mapToDouble(
-                seed ->
-                    replicaHours(seed, shares[Math.floorMod(seed, shares.length)])
-                        / replicaHours(seed, 0))
+            .mapToDouble(seed ->
+                replicaHours(seed, shares[Math.floorMod(seed, shares.length)])
+                    / replicaHours(seed, 0))
             .toArray();
 
     assertThat(StatUtils.mean(ratios))

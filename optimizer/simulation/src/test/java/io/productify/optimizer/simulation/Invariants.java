@@ -56,11 +56,10 @@ final class Invariants {
     noCountFallsInDoubt(step);
     step.decision()
         .filter(decision -> decision.capacity().isPresent())
-        .ifPresent(
-            decision -> {
-              noScaleDownExceedsTheAllowedLoad(decision);
-              fullReplicasGetMore(decision);
-            });
+        .ifPresent(decision -> {
+          noScaleDownExceedsTheAllowedLoad(decision);
+          fullReplicasGetMore(decision);
+        });
     everyTrialEndsByTheClock(step);
     noSavedStateIsLost(step);
     nothingIsBookedTwice(step);
@@ -119,11 +118,10 @@ final class Invariants {
 
   private void limitsHold(Step step) {
     step.decision()
-        .ifPresent(
-            decision ->
-                assertThat(Arrays.stream(decision.desired()))
-                    .as("limits hold")
-                    .allMatch(count -> count == limits.clamp(count)));
+        .ifPresent(decision ->
+            assertThat(Arrays.stream(decision.desired()))
+                .as("limits hold")
+                .allMatch(count -> count == limits.clamp(count)));
   }
 
   /** The doubt is both the one that the optimizer names, and the one that it should have. */
@@ -135,16 +133,14 @@ final class Invariants {
                 >= installation.scrapes().setup().proxies();
     blindSeconds = blind ? blindSeconds + step.seconds() : 0;
     step.decision()
-        .filter(
-            decision ->
-                blindSeconds > NOTICE_SECONDS
-                    || decision.served().doubt().isPresent()
-                    || decision.fallback())
-        .ifPresent(
-            decision ->
-                assertThat(Arrays.stream(decision.desired()))
-                    .as("no count falls in doubt")
-                    .allMatch(count -> count >= decision.request().counts().current()));
+        .filter(decision ->
+            blindSeconds > NOTICE_SECONDS
+                || decision.served().doubt().isPresent()
+                || decision.fallback())
+        .ifPresent(decision ->
+            assertThat(Arrays.stream(decision.desired()))
+                .as("no count falls in doubt")
+                .allMatch(count -> count >= decision.request().counts().current()));
   }
 
   /**
@@ -161,24 +157,23 @@ final class Invariants {
             : 0;
     step.decision()
         .filter(decision -> decision.load().isPresent())
-        .ifPresent(
-            decision -> {
-              trying =
-                  (step.tries().orElseThrow() && step.ready() < 0.95 * limits.ceiling())
-                      || decision
-                          .load()
-                          .orElseThrow()
-                          .lesson()
-                          .need()
-                          .queue()
-                          .filter(QueueState::inVain)
-                          .isPresent();
-              long patience =
-                  60L + (long) decision.parameters().startupDelaySteps() * decision.stepSeconds();
-              assertThat(trying ? trialSeconds : 0)
-                  .as("every trial ends by the clock")
-                  .isLessThanOrEqualTo(600 + 3 * patience + NOTICE_SECONDS);
-            });
+        .ifPresent(decision -> {
+          trying =
+              (step.tries().orElseThrow() && step.ready() < 0.95 * limits.ceiling())
+                  || decision
+                      .load()
+                      .orElseThrow()
+                      .lesson()
+                      .need()
+                      .queue()
+                      .filter(QueueState::inVain)
+                      .isPresent();
+          long patience =
+              60L + (long) decision.parameters().startupDelaySteps() * decision.stepSeconds();
+          assertThat(trying ? trialSeconds : 0)
+              .as("every trial ends by the clock")
+              .isLessThanOrEqualTo(600 + 3 * patience + NOTICE_SECONDS);
+        });
   }
 
   /** Each version descends from the one before, and whoever can read the store answers from it. */
@@ -202,11 +197,10 @@ final class Invariants {
     step.decision()
         .filter(any -> !events.has(Fault.STORE_AWAY, step.epochSecond()))
         .flatMap(Decision::slo)
-        .ifPresent(
-            slo ->
-                assertThat(slo.windowRequests())
-                    .as(name)
-                    .isGreaterThanOrEqualTo(savedRequests * (1 - 1e-6)));
+        .ifPresent(slo ->
+            assertThat(slo.windowRequests())
+                .as(name)
+                .isGreaterThanOrEqualTo(savedRequests * (1 - 1e-6)));
   }
 
   /** A rate is extrapolated from its samples, which may add 2 % and a minute of the highest one. */
@@ -214,17 +208,16 @@ final class Invariants {
     String name = "nothing is booked twice";
     step.decision()
         .flatMap(Decision::slo)
-        .ifPresent(
-            slo -> {
-              double bad = slo.windowRequests() * (100 - slo.served()) / 100;
-              assertThat(slo.windowRequests())
-                  .as(name)
-                  .isLessThanOrEqualTo(1.02 * requests + 60 * peak);
-              assertThat(bad).as(name).isLessThanOrEqualTo(1.02 * failed + 60 * failedPeak + 100);
-              assertThat(slo.windowRequests() * slo.measured().orElseThrow().lost() / 100)
-                  .as(name)
-                  .isLessThanOrEqualTo(1.001 * bad + 1);
-            });
+        .ifPresent(slo -> {
+          double bad = slo.windowRequests() * (100 - slo.served()) / 100;
+          assertThat(slo.windowRequests())
+              .as(name)
+              .isLessThanOrEqualTo(1.02 * requests + 60 * peak);
+          assertThat(bad).as(name).isLessThanOrEqualTo(1.02 * failed + 60 * failedPeak + 100);
+          assertThat(slo.windowRequests() * slo.measured().orElseThrow().lost() / 100)
+              .as(name)
+              .isLessThanOrEqualTo(1.001 * bad + 1);
+        });
     Traffic.Counted counted = step.traffic().counted();
     double refused = counted.clientErrors().refused();
     double bad = counted.failed() + counted.clientErrors().abandoned() + refused;

@@ -36,10 +36,9 @@ class LearnedCapacityTest {
                 Parameter.REQUESTS_PER_SECOND_PER_REPLICA,
                 kind == ReplicaKind.POOL ? 95 : kind == ReplicaKind.SINGLE ? 72 : 67);
     kind.latencySeconds(100)
-        .ifPresent(
-            seconds ->
-                shop.policy(Parameter.LATENCY_MS, 1000 * seconds)
-                    .policy(Parameter.LATENCY_PERCENT, 99.9));
+        .ifPresent(seconds ->
+            shop.policy(Parameter.LATENCY_MS, 1000 * seconds)
+                .policy(Parameter.LATENCY_PERCENT, 99.9));
     return shop;
   }
 

@@ -155,12 +155,8 @@ class ModelServersTest {
     double low = 2 * new ModelProfile().throughput();
     Run run =
         chat(seed)
-            .load(
-                second ->
-                    low
-                        * (1
-                            + Math.min(
-                                2, Math.max(0, Math.floorMod(second, 86_400) - 7200) / 1200.0)))
+            .load(second ->
+                low * (1 + Math.min(2, Math.max(0, Math.floorMod(second, 86_400) - 7200) / 1200.0)))
             .history("3d")
             .startup(1200)
             .start();

@@ -33,10 +33,9 @@ class NoiseTest {
   private static long failedProbes(Timeline timeline) {
     List<String> reasons = timeline.reasons();
     return IntStream.range(1, reasons.size())
-        .filter(
-            i ->
-                reasons.get(i - 1).contains(RequestNeed.PROBING)
-                    && reasons.get(i).contains("trying whether"))
+        .filter(i ->
+            reasons.get(i - 1).contains(RequestNeed.PROBING)
+                && reasons.get(i).contains("trying whether"))
         .count();
   }
 

@@ -40,10 +40,9 @@ class QueueTest {
     assertThat(hour.good()).as("%s", hour).isEqualTo(100);
     assertThat(hour.replicaHours()).as("%s", hour).isLessThan(0.5 * 7.5);
     assertThat(hour.reasons())
-        .anyMatch(
-            reason ->
-                reason.matches(
-                    ".* items/s arrive, backlog \\d+, the oldest waits \\d+ s: \\d workers of 1[56]\\.\\d items/s \\(learned from a backlog\\).*done within 120 s.*"));
+        .anyMatch(reason ->
+            reason.matches(
+                ".* items/s arrive, backlog \\d+, the oldest waits \\d+ s: \\d workers of 1[56]\\.\\d items/s \\(learned from a backlog\\).*done within 120 s.*"));
   }
 
   /** The busy hours have proven 12.5 items per second, and the present shows only a tenth. */

@@ -48,10 +48,9 @@ class ShortReasonTest {
         .as("the symptom, and whether to act")
         .anyMatch(
             text -> text.matches(".*: .*\\d (%|ms|s|cores|GHz).*\\. (No action yet|Raise it)"))
-        .allMatch(
-            text ->
-                text.length() <= 140
-                    && Pattern.compile("\\d[\\d.]*").matcher(text).results().count() <= 4)
+        .allMatch(text ->
+            text.length() <= 140
+                && Pattern.compile("\\d[\\d.]*").matcher(text).results().count() <= 4)
         .noneMatch(text -> text.contains("score"))
         .allMatch(text -> text.matches("(Keeping \\d+ replicas?|Scaling \\d+ → \\d+): [^;]+"));
   }
@@ -68,14 +67,12 @@ class ShortReasonTest {
             .start();
 
     assertThat(reasons(shop, 120))
-        .anyMatch(
-            text ->
-                text.matches(
-                    ".*: the load is \\d+ requests/s, and a replica (has served|is estimated to serve|serves) \\d+"))
-        .anyMatch(
-            text ->
-                text.matches(
-                    ".*: \\d+ % of the requests fail, so more replicas are being tried. No action yet"))
+        .anyMatch(text ->
+            text.matches(
+                ".*: the load is \\d+ requests/s, and a replica (has served|is estimated to serve|serves) \\d+"))
+        .anyMatch(text ->
+            text.matches(
+                ".*: \\d+ % of the requests fail, so more replicas are being tried. No action yet"))
         .anyMatch(
             text -> text.matches(".* 20( replicas)?: .*\\d.*, and that is the maximum. Raise it"));
   }

@@ -119,11 +119,9 @@ class RealStoreRulesTest {
       return DAYS_BACK
           .matcher(withoutStrings())
           .results()
-          .mapToLong(
-              time ->
-                  Long.parseLong(time.group(1))
-                      * Map.of("s", 1, "m", 60, "h", 3600, "d", 86_400)
-                          .getOrDefault(time.group(2), 1))
+          .mapToLong(time ->
+              Long.parseLong(time.group(1))
+                  * Map.of("s", 1, "m", 60, "h", 3600, "d", 86_400).getOrDefault(time.group(2), 1))
           .max()
           .orElse(0);
     }
@@ -189,12 +187,11 @@ class RealStoreRulesTest {
       int port =
           vertx
               .createHttpServer(new HttpServerOptions().setMaxInitialLineLength(1 << 20))
-              .requestHandler(
-                  request ->
-                      request
-                          .body()
-                          .subscribe()
-                          .with(body -> pass(request, body.toString(), prometheus)))
+              .requestHandler(request ->
+                  request
+                      .body()
+                      .subscribe()
+                      .with(body -> pass(request, body.toString(), prometheus)))
               .listenAndAwait(0, "127.0.0.1")
               .actualPort();
       String url = "http://127.0.0.1:" + port;
@@ -203,12 +200,9 @@ class RealStoreRulesTest {
             vertx,
             url,
             fleet.stream()
-                .map(
-                    load ->
-                        target(
-                            "app",
-                            "job",
-                            NamedLoad.parse(load, "sum(rate(pfy_total_requests[1m]))")))
+                .map(load ->
+                    target(
+                        "app", "job", NamedLoad.parse(load, "sum(rate(pfy_total_requests[1m]))")))
                 .toList());
       }
       for (Orchestrator orchestrator : Orchestrator.values()) {
@@ -216,12 +210,11 @@ class RealStoreRulesTest {
             vertx,
             url,
             WORKLOADS.stream()
-                .map(
-                    name ->
-                        target(
-                            name,
-                            orchestrator == Orchestrator.NOMAD ? name : "statefulset",
-                            NamedLoad.cpu(orchestrator)))
+                .map(name ->
+                    target(
+                        name,
+                        orchestrator == Orchestrator.NOMAD ? name : "statefulset",
+                        NamedLoad.cpu(orchestrator)))
                 .toList());
       }
       resources(vertx, url);
@@ -246,16 +239,14 @@ class RealStoreRulesTest {
         .isEmpty();
     LoadSourceFile.SHIPPED.stream()
         .flatMap(source -> source.conventions().stream())
-        .forEach(
-            convention ->
-                assertThat(
-                        sent.stream()
-                            .anyMatch(
-                                one ->
-                                    one.query().contains(convention.presence().metric())
-                                        && one.query().contains("last_over_time")))
-                    .as("%s is read", convention.presence().metric())
-                    .isTrue());
+        .forEach(convention ->
+            assertThat(
+                    sent.stream()
+                        .anyMatch(one ->
+                            one.query().contains(convention.presence().metric())
+                                && one.query().contains("last_over_time")))
+                .as("%s is read", convention.presence().metric())
+                .isTrue());
   }
 
   /**
@@ -271,11 +262,10 @@ class RealStoreRulesTest {
       }
     }
     return lines.stream()
-        .filter(
-            line ->
-                !line.contains("Pattern.compile")
-                    && !line.contains("'\"'")
-                    && OTHER_TEXT.stream().noneMatch(line::contains))
+        .filter(line ->
+            !line.contains("Pattern.compile")
+                && !line.contains("'\"'")
+                && OTHER_TEXT.stream().noneMatch(line::contains))
         .flatMap(line -> STRING.matcher(line).results())
         .map(found -> found.group().substring(1, found.group().length() - 1).translateEscapes())
         .filter(PROMQL.asPredicate())
@@ -308,17 +298,16 @@ class RealStoreRulesTest {
   private static void writeResources(RemoteWrite series, String name) {
     for (ResourceSeries resource : ResourceFile.SHIPPED) {
       Stream.concat(resource.use().stream(), resource.limit().gauges().stream())
-          .forEach(
-              one ->
-                  series.gauge(
-                      "%s{namespace=prod,pod=%s-0%s}"
-                          .formatted(
-                              one.metric(),
-                              name,
-                              one.matchers().stream()
-                                  .map(each -> "," + each)
-                                  .collect(Collectors.joining())),
-                      1));
+          .forEach(one ->
+              series.gauge(
+                  "%s{namespace=prod,pod=%s-0%s}"
+                      .formatted(
+                          one.metric(),
+                          name,
+                          one.matchers().stream()
+                              .map(each -> "," + each)
+                              .collect(Collectors.joining())),
+                  1));
     }
   }
 
@@ -441,17 +430,16 @@ class RealStoreRulesTest {
       Outcomes.Query newest =
           new Outcomes.Query(15, OptionalDouble.of(1), 0, 0, 0, Optional.empty());
       for (int second : List.of(0, 15, 330)) {
-        targets.forEach(
-            target ->
-                awaited(
-                    source.read(
-                        new MetricsQuery(
-                            target,
-                            2,
-                            NOW.plusSeconds(second),
-                            MetricsSource.Size.REPORTED,
-                            false,
-                            Optional.of(newest)))));
+        targets.forEach(target ->
+            awaited(
+                source.read(
+                    new MetricsQuery(
+                        target,
+                        2,
+                        NOW.plusSeconds(second),
+                        MetricsSource.Size.REPORTED,
+                        false,
+                        Optional.of(newest)))));
       }
       Outcomes.Query all =
           new Outcomes.Query(
@@ -521,18 +509,14 @@ class RealStoreRulesTest {
             .build();
     var unused =
         http.sendAsync(passed, HttpResponse.BodyHandlers.ofString())
-            .thenAccept(
-                response -> {
-                  sent.add(
-                      new Sent(
-                          parameters,
-                          request.uri().length(),
-                          String.valueOf(request.getHeader("Cache-Control")),
-                          response.statusCode()));
-                  request
-                      .response()
-                      .setStatusCode(response.statusCode())
-                      .endAndForget(response.body());
-                });
+            .thenAccept(response -> {
+              sent.add(
+                  new Sent(
+                      parameters,
+                      request.uri().length(),
+                      String.valueOf(request.getHeader("Cache-Control")),
+                      response.statusCode()));
+              request.response().setStatusCode(response.statusCode()).endAndForget(response.body());
+            });
   }
 }

@@ -63,10 +63,9 @@ public record Calendars(LocalCalendar common, Map<String, LocalCalendar> own) {
 
   private static ZoneId zone(String key, String name) {
     return WeekTime.zone(name)
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    key + " must be a time zone such as UTC or Europe/Berlin, was " + name));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                key + " must be a time zone such as UTC or Europe/Berlin, was " + name));
   }
 
   /** Returns a calendar with the entries of a key added. They replace weekdays of the same date. */

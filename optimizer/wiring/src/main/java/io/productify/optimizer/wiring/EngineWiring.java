@@ -106,9 +106,8 @@ public final class EngineWiring {
     return Arrays.stream(Mode.values())
         .filter(mode -> mode.label().equals(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "optimizer.mode must be serve or observe, was " + config.mode()));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "optimizer.mode must be serve or observe, was " + config.mode()));
   }
 }

@@ -99,16 +99,15 @@ public final class ForecastWiring {
     return Arrays.stream(type.getEnumConstants())
         .filter(constant -> name(constant).equals(value.strip()))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "optimizer.%s must be one of %s, was %s"
-                        .formatted(
-                            key,
-                            Arrays.stream(type.getEnumConstants())
-                                .map(ForecastWiring::name)
-                                .collect(Collectors.joining(", ")),
-                            value)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "optimizer.%s must be one of %s, was %s"
+                    .formatted(
+                        key,
+                        Arrays.stream(type.getEnumConstants())
+                            .map(ForecastWiring::name)
+                            .collect(Collectors.joining(", ")),
+                        value)));
   }
 
   private static String name(Enum<?> constant) {

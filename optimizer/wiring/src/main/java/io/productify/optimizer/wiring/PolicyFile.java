@@ -91,27 +91,25 @@ final class PolicyFile {
     root.keySet().stream()
         .filter(key -> !SECTIONS.contains(key))
         .findFirst()
-        .ifPresent(
-            key -> {
-              throw invalid(
-                  "there is no section %s; there are applications, defaults and templates"
-                      .formatted(key));
-            });
+        .ifPresent(key -> {
+          throw invalid(
+              "there is no section %s; there are applications, defaults and templates"
+                  .formatted(key));
+        });
     Map<String, Map<String, Object>> templates = new LinkedHashMap<>();
     entries("templates", root.get("templates"))
         .forEach((name, values) -> templates.put(name, section("template " + name, values)));
     Map<String, String> applications = new LinkedHashMap<>();
     section("applications", root.get("applications"))
-        .forEach(
-            (app, given) -> {
-              if (given instanceof Map) {
-                String own = "of " + app;
-                templates.put(own, ownFields(section("application " + app, given), templates));
-                applications.put(app, own);
-              } else {
-                applications.put(app, String.valueOf(given));
-              }
-            });
+        .forEach((app, given) -> {
+          if (given instanceof Map) {
+            String own = "of " + app;
+            templates.put(own, ownFields(section("application " + app, given), templates));
+            applications.put(app, own);
+          } else {
+            applications.put(app, String.valueOf(given));
+          }
+        });
     return new PolicyCatalog(section("defaults", root.get("defaults")), templates, applications);
   }
 
@@ -131,13 +129,12 @@ final class PolicyFile {
   private static Map<String, Object> section(String name, @Nullable Object given) {
     Map<String, Object> section = new LinkedHashMap<>();
     entries(name, given)
-        .forEach(
-            (key, value) -> {
-              if (value == null) {
-                throw invalid("%s has no value".formatted(key));
-              }
-              section.put(key, value);
-            });
+        .forEach((key, value) -> {
+          if (value == null) {
+            throw invalid("%s has no value".formatted(key));
+          }
+          section.put(key, value);
+        });
     return section;
   }
 

@@ -138,11 +138,8 @@ class EngineWiringTest {
         "always  | two words | always must hold names such as shop or web/shop, had 'two words'"
       })
   void aBadCanaryIsRefusedByTheNameOfItsKey(String key, String value, String message) {
-    assertThatThrownBy(
-            () ->
-                roles(
-                    Map.of(
-                        "canary.engine", "hold", "canary.never", "blog", "canary." + key, value)))
+    assertThatThrownBy(() ->
+            roles(Map.of("canary.engine", "hold", "canary.never", "blog", "canary." + key, value)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("optimizer.canary." + message);
   }

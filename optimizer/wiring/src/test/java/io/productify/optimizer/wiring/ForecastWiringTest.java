@@ -117,13 +117,12 @@ class ForecastWiringTest {
   void refusesACacheOfNothing(String capacity) {
     ForecastWiring wiring =
         new ForecastWiring(config(Map.of("optimizer.fit-cache-capacity", capacity)));
-    assertThatThrownBy(
-            () ->
-                wiring.fits(
-                    new FitListener() {},
-                    query -> new CompletableFuture<>(),
-                    wiring.treeFits(),
-                    SystemScheduler.DEFAULT))
+    assertThatThrownBy(() ->
+            wiring.fits(
+                new FitListener() {},
+                query -> new CompletableFuture<>(),
+                wiring.treeFits(),
+                SystemScheduler.DEFAULT))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("optimizer.fit-cache-capacity must be at least 1, was " + capacity);
   }

@@ -61,9 +61,8 @@ final class KeyTable {
       case "optimizer.weight" ->
           Arrays.stream(Series.values())
               .flatMap(series -> series.weight().stream())
-              .forEach(
-                  weight ->
-                      row(name + "." + weight.key(), "" + weight.defaultValue(), weight.meaning()));
+              .forEach(weight ->
+                  row(name + "." + weight.key(), "" + weight.defaultValue(), weight.meaning()));
       case "optimizer.signals" ->
           Arrays.stream(SignalSeries.values())
               .forEach(

@@ -130,10 +130,9 @@ record SettingTable(List<Setting> settings) {
     return new TieredTable(
         "settings",
         List.of("setting", "default", "values", "meaning"),
-        rows(
-            setting ->
-                Stream.concat(Stream.of(code(setting.name())), setting.description().stream())
-                    .toList()));
+        rows(setting ->
+            Stream.concat(Stream.of(code(setting.name())), setting.description().stream())
+                .toList()));
   }
 
   TieredTable spellings() {

@@ -24,9 +24,8 @@ record TieredTable(String kind, List<String> columns, Map<String, List<String>> 
     Map<String, List<String>> left = new LinkedHashMap<>(rows);
     return Pattern.compile("(<!-- " + kind + ": (.+) -->\n)(?:\n(?:\\|.*\n)+)?")
         .matcher(page)
-        .replaceAll(
-            comment ->
-                Matcher.quoteReplacement(comment.group(1) + "\n" + take(comment.group(2), left)));
+        .replaceAll(comment ->
+            Matcher.quoteReplacement(comment.group(1) + "\n" + take(comment.group(2), left)));
   }
 
   private String take(String selection, Map<String, List<String>> left) {

@@ -92,11 +92,10 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
     Future<HttpResponse<Buffer>> answer =
         sending
             .apply(body)
-            .recover(
-                cause ->
-                    isClosed(cause) && body.isAwaited()
-                        ? sending.apply(body)
-                        : Future.failedFuture(cause));
+            .recover(cause ->
+                isClosed(cause) && body.isAwaited()
+                    ? sending.apply(body)
+                    : Future.failedFuture(cause));
     Promise<HttpResponse<Buffer>> inTime = Promise.promise();
     Scheduler.Timer timer = scheduler.schedule(limit, () -> inTime.tryFail(new TimeoutException()));
     Future.all(answer, body.whole.future())
@@ -104,11 +103,10 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
     return inTime
         .future()
         .map(reader)
-        .onComplete(
-            done -> {
-              timer.cancel();
-              body.stop();
-            });
+        .onComplete(done -> {
+          timer.cancel();
+          body.stop();
+        });
   }
 
   /** A reset and a broken pipe are plain I/O errors; a failure to connect has a subclass. */

@@ -79,11 +79,10 @@ public record Connection(
     proxy
         .map(PROXY::matcher)
         .filter(Matcher::matches)
-        .ifPresent(
-            address ->
-                options.setProxyOptions(
-                    new ProxyOptions()
-                        .setHost(address.group(1))
-                        .setPort(Integer.parseInt(address.group(2)))));
+        .ifPresent(address ->
+            options.setProxyOptions(
+                new ProxyOptions()
+                    .setHost(address.group(1))
+                    .setPort(Integer.parseInt(address.group(2)))));
   }
 }

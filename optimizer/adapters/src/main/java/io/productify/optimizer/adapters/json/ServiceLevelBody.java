@@ -68,16 +68,12 @@ public record ServiceLevelBody(
             .filter(share -> share > 0)
             .orElse(null),
         slo.measured()
-            .flatMap(
-                figures ->
-                    figures
-                        .latency()
-                        .map(
-                            wanted ->
-                                new LatencyBody(
-                                    1000 * wanted.seconds(),
-                                    wanted.percent(),
-                                    figures.withinLatency())))
+            .flatMap(figures ->
+                figures
+                    .latency()
+                    .map(wanted ->
+                        new LatencyBody(
+                            1000 * wanted.seconds(), wanted.percent(), figures.withinLatency())))
             .orElse(null),
         slo.isCountedInside() ? true : null,
         slo.isCountedInside() ? slo.looksFull() : null);

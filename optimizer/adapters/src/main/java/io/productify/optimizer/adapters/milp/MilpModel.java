@@ -194,13 +194,12 @@ final class MilpModel {
     problem
         .terms()
         .budgetReplicaSteps()
-        .ifPresent(
-            limit -> {
-              Row budget = program.atMost((double) limit);
-              for (Variable count : x) {
-                budget.plus(1, count);
-              }
-            });
+        .ifPresent(limit -> {
+          Row budget = program.atMost((double) limit);
+          for (Variable count : x) {
+            budget.plus(1, count);
+          }
+        });
   }
 
   private void priceCountsAndChanges() {

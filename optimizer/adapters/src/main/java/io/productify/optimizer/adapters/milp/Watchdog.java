@@ -31,12 +31,11 @@ final class Watchdog {
   private final Scheduler scheduler;
   private final Set<CompletableFuture<?>> leftBehind = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "solver");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "solver");
+        thread.setDaemon(true);
+        return thread;
+      });
 
   Watchdog(Solver solver) {
     this(solver, SystemScheduler.DEFAULT);

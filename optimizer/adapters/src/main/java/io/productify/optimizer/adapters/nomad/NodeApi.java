@@ -95,12 +95,11 @@ final class NodeApi implements AutoCloseable {
       return Future.succeededFuture(entry.with(before.node().meta()).node());
     }
     return web.send(HttpMethod.GET, "/v1/node/" + entry.id(), response -> meta(body(response)))
-        .map(
-            meta -> {
-              Entry read = entry.with(Optional.of(meta));
-              known.put(entry.id(), read);
-              return read.node();
-            });
+        .map(meta -> {
+          Entry read = entry.with(Optional.of(meta));
+          known.put(entry.id(), read);
+          return read.node();
+        });
   }
 
   private static String body(HttpResponse<Buffer> response) {

@@ -77,9 +77,8 @@ public final class NomadNodes implements NodeSource, AutoCloseable {
   private synchronized void ask() {
     if (!closed) {
       api.list(index)
-          .compose(
-              listed ->
-                  api.nodes(listed.entries()).onSuccess(nodes -> learned(nodes, listed.index())))
+          .compose(listed ->
+              api.nodes(listed.entries()).onSuccess(nodes -> learned(nodes, listed.index())))
           .onFailure(this::failed);
     }
   }

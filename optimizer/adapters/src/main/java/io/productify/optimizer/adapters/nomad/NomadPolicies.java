@@ -102,21 +102,20 @@ public final class NomadPolicies implements AutoCloseable {
     List<Check> checks = new ArrayList<>();
     for (JsonNode check : blocks(policy.at("/Policy/check")).values()) {
       blocks(check.path("strategy"))
-          .forEach(
-              (strategy, block) ->
-                  checks.add(
-                      new Check(
-                          namespace,
-                          policy.at("/Target/Job").asText(),
-                          policy.at("/Target/Group").asText(),
-                          policy.path("Enabled").asBoolean(),
-                          check.path("query").asText(),
-                          strategy,
-                          block
-                              .propertyStream()
-                              .collect(
-                                  Collectors.toMap(
-                                      Map.Entry::getKey, key -> key.getValue().asText())))));
+          .forEach((strategy, block) ->
+              checks.add(
+                  new Check(
+                      namespace,
+                      policy.at("/Target/Job").asText(),
+                      policy.at("/Target/Group").asText(),
+                      policy.path("Enabled").asBoolean(),
+                      check.path("query").asText(),
+                      strategy,
+                      block
+                          .propertyStream()
+                          .collect(
+                              Collectors.toMap(
+                                  Map.Entry::getKey, key -> key.getValue().asText())))));
     }
     return checks;
   }
@@ -136,13 +135,12 @@ public final class NomadPolicies implements AutoCloseable {
                 "scale-job", "/v1/job/" + absent + "/scale",
                 "read-job", "/v1/job/" + absent + "/deployment"));
     return paths.entrySet().stream()
-        .filter(
-            each ->
-                ask(
-                    each.getKey().equals("scale-job") ? HttpMethod.POST : HttpMethod.GET,
-                    each.getValue(),
-                    namespace,
-                    answer -> answer.statusCode() == NomadClient.FORBIDDEN))
+        .filter(each ->
+            ask(
+                each.getKey().equals("scale-job") ? HttpMethod.POST : HttpMethod.GET,
+                each.getValue(),
+                namespace,
+                answer -> answer.statusCode() == NomadClient.FORBIDDEN))
         .map(Map.Entry::getKey)
         .toList();
   }

@@ -17,13 +17,12 @@ public record Access(Map<String, String> headers) {
   private static final Pattern HEADER_VALUE = Pattern.compile("[\\x20-\\x7e\\t]*");
 
   public Access {
-    headers.forEach(
-        (name, value) -> {
-          if (!HEADER_NAME.matcher(name).matches() || !HEADER_VALUE.matcher(value).matches()) {
-            throw new IllegalArgumentException(
-                "optimizer.prometheus-headers must hold printable ASCII, see the header " + name);
-          }
-        });
+    headers.forEach((name, value) -> {
+      if (!HEADER_NAME.matcher(name).matches() || !HEADER_VALUE.matcher(value).matches()) {
+        throw new IllegalArgumentException(
+            "optimizer.prometheus-headers must hold printable ASCII, see the header " + name);
+      }
+    });
     headers = Map.copyOf(headers);
   }
 

@@ -158,11 +158,10 @@ final class ApplicationReader {
     Load load = known(target);
     return fleet
         .resultOf(question(query, load))
-        .flatMap(
-            batched ->
-                batched
-                    .map(result -> withBatch(query, load, result))
-                    .orElseGet(() -> queue.run(() -> alone(query))));
+        .flatMap(batched ->
+            batched
+                .map(result -> withBatch(query, load, result))
+                .orElseGet(() -> queue.run(() -> alone(query))));
   }
 
   /** A first reading that is late behind others is no fault of a store that answers these. */
@@ -171,11 +170,10 @@ final class ApplicationReader {
     long before = readings.get();
     return inTurn(query)
         .invoke(readings::incrementAndGet)
-        .onFailure(
-            failure ->
-                waitsForItsFirst
-                    && readings.get() > before
-                    && QueryFailure.isLate(PrometheusClient.joined(failure)))
+        .onFailure(failure ->
+            waitsForItsFirst
+                && readings.get() > before
+                && QueryFailure.isLate(PrometheusClient.joined(failure)))
         .transform(NotReadYetException::new);
   }
 
@@ -192,17 +190,15 @@ final class ApplicationReader {
         .current(client, target, query.now())
         .flatMap(series -> read(query, load(target, series), Optional.empty(), searches))
         .invoke(read -> fleet.enlist(question(query, read.load())))
-        .call(
-            read ->
-                read.hasRate() ? Uni.createFrom().voidItem() : missing.examine(target, query.now()))
-        .flatMap(
-            read -> {
-              if (missing.series(target.app()).equals(before)) {
-                return reading(query, read);
-              }
-              conventions.doubt(target.app());
-              return alone(query);
-            });
+        .call(read ->
+            read.hasRate() ? Uni.createFrom().voidItem() : missing.examine(target, query.now()))
+        .flatMap(read -> {
+          if (missing.series(target.app()).equals(before)) {
+            return reading(query, read);
+          }
+          conventions.doubt(target.app());
+          return alone(query);
+        });
   }
 
   /** If its own queries fail, the plan has what the batch has brought, unless it needs more. */
@@ -210,16 +206,14 @@ final class ApplicationReader {
     TimeGrid grid = settings.windowAt(query.now());
     Supplier<Uni<Read>> rest = () -> read(query, load, Optional.of(batched), false);
     return (batched.serves(query) ? rest.get() : queue.run(rest))
-        .onFailure(
-            any ->
-                query.size() != Size.REQUIRED
-                    && windows.toRead(load, grid).length() <= batched.tail().length())
-        .recoverWithUni(
-            failure ->
-                windows
-                    .read(load, grid, Optional.of(batched))
-                    .map(scraped -> new Read(load, scraped, presents.ofBatch(query, batched)))
-                    .invoke(() -> warnOfOwnQueries(failure)))
+        .onFailure(any ->
+            query.size() != Size.REQUIRED
+                && windows.toRead(load, grid).length() <= batched.tail().length())
+        .recoverWithUni(failure ->
+            windows
+                .read(load, grid, Optional.of(batched))
+                .map(scraped -> new Read(load, scraped, presents.ofBatch(query, batched)))
+                .invoke(() -> warnOfOwnQueries(failure)))
         .flatMap(read -> reading(query, read));
   }
 
@@ -281,21 +275,20 @@ final class ApplicationReader {
         .all()
         .unis(windows.read(assumed, grid, batched), presents.read(query, assumed, batched, jumps))
         .collectFailures()
-        .withUni(
-            (scraped, present) -> {
-              Load load = batched.isPresent() ? assumed : load(query.target(), assumed.series());
-              return Uni.combine()
-                  .all()
-                  .unis(
-                      load.spans().seconds() == assumed.spans().seconds()
-                          ? Uni.createFrom().item(scraped)
-                          : windows.readWhole(load, grid),
-                      load.spans().equals(assumed.spans()) || query.outcomes().isEmpty()
-                          ? Uni.createFrom().item(present)
-                          : presents.read(query, load, Optional.empty(), jumps))
-                  .collectFailures()
-                  .with((window, answer) -> new Read(load, window, answer));
-            });
+        .withUni((scraped, present) -> {
+          Load load = batched.isPresent() ? assumed : load(query.target(), assumed.series());
+          return Uni.combine()
+              .all()
+              .unis(
+                  load.spans().seconds() == assumed.spans().seconds()
+                      ? Uni.createFrom().item(scraped)
+                      : windows.readWhole(load, grid),
+                  load.spans().equals(assumed.spans()) || query.outcomes().isEmpty()
+                      ? Uni.createFrom().item(present)
+                      : presents.read(query, load, Optional.empty(), jumps))
+              .collectFailures()
+              .with((window, answer) -> new Read(load, window, answer));
+        });
   }
 
   private Uni<MetricsReading> reading(MetricsQuery query, Read read) {

@@ -55,15 +55,14 @@ final class BackgroundParts {
       return CompletableFuture.completedFuture(null);
     }
     return background
-        .run(
-            (slow, dialect) -> {
-              Uni<Void> parts = Uni.createFrom().voidItem();
-              for (int end = older.length(); end > 0; end -= points) {
-                TimeGrid part = older.part(Math.max(0, end - points), end);
-                parts = parts.call(() -> readPart.apply(slow, part));
-              }
-              return parts;
-            })
+        .run((slow, dialect) -> {
+          Uni<Void> parts = Uni.createFrom().voidItem();
+          for (int end = older.length(); end > 0; end -= points) {
+            TimeGrid part = older.part(Math.max(0, end - points), end);
+            parts = parts.call(() -> readPart.apply(slow, part));
+          }
+          return parts;
+        })
         .eventually(() -> windows.endFilling(load.key()))
         .onFailure()
         .invoke(failure -> warn(String.valueOf(failure.getMessage())))

@@ -141,11 +141,10 @@ final class Batches<Q, R> {
   private List<Member> batchOf(Member first, long step) {
     Stream<Member> others =
         cohorts.getOrDefault(first.cohort, Set.of()).stream()
-            .filter(
-                other ->
-                    other != first
-                        && other.resultStep != step
-                        && reader.joins(first.question, other.question));
+            .filter(other ->
+                other != first
+                    && other.resultStep != step
+                    && reader.joins(first.question, other.question));
     return Stream.concat(Stream.of(first), others)
         .limit(Math.min(first.cohort.maxSize(), reader.maxSize(first.question)))
         .toList();
@@ -164,15 +163,13 @@ final class Batches<Q, R> {
     CompletableFuture<Read<R>> results =
         start
             .thenCompose(now -> reader.read(questions))
-            .thenApply(
-                read -> {
-                  resize(batch, read);
-                  if (read instanceof Read.Failed<R> failed
-                      && QueryFailure.isLate(failed.cause())) {
-                    release(batch, step);
-                  }
-                  return read;
-                });
+            .thenApply(read -> {
+              resize(batch, read);
+              if (read instanceof Read.Failed<R> failed && QueryFailure.isLate(failed.cause())) {
+                release(batch, step);
+              }
+              return read;
+            });
     for (int i = 0; i < batch.size(); i++) {
       int index = i;
       batch.get(i).resultStep = step;

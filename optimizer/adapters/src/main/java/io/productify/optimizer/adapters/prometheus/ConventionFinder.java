@@ -66,12 +66,11 @@ final class ConventionFinder {
     return Uni.combine()
         .all()
         .unis(past, atPresent(client, one, now))
-        .with(
-            (earlier, present) ->
-                learn(
-                    search(client, one),
-                    Stream.concat(earlier.stream(), present.get(0).stream()).toList(),
-                    now));
+        .with((earlier, present) ->
+            learn(
+                search(client, one),
+                Stream.concat(earlier.stream(), present.get(0).stream()).toList(),
+                now));
   }
 
   /** Tells whether the next reading of an application would search. */
@@ -95,18 +94,15 @@ final class ConventionFinder {
     }
     List<ScalingTarget> near =
         batch.stream()
-            .filter(
-                target ->
-                    Optional.ofNullable(found.get(target.app()))
-                        .map(known -> known.expiry().isNear(now))
-                        .orElse(true))
+            .filter(target ->
+                Optional.ofNullable(found.get(target.app()))
+                    .map(known -> known.expiry().isNear(now))
+                    .orElse(true))
             .toList();
     return atPresent(client, near, now)
-        .invoke(
-            sightings ->
-                IntStream.range(0, near.size())
-                    .forEach(
-                        i -> learn(search(client, List.of(near.get(i))), sightings.get(i), now)))
+        .invoke(sightings ->
+            IntStream.range(0, near.size())
+                .forEach(i -> learn(search(client, List.of(near.get(i))), sightings.get(i), now)))
         .replaceWithVoid();
   }
 
@@ -140,13 +136,12 @@ final class ConventionFinder {
     Map<Integer, Seen> seen = new HashMap<>(last == null ? Map.of() : last.seen());
     long oldest = settings.windowAt(now).startEpochSecond();
     seen.values().removeIf(each -> !sightings.isEmpty() && each.epochSecond() < oldest);
-    sightings.forEach(
-        each ->
-            seen.merge(
-                each.candidate(),
-                new Seen(each, now.getEpochSecond()),
-                (old, fresh) ->
-                    old.sighting().nativeHistograms() && !each.nativeHistograms() ? old : fresh));
+    sightings.forEach(each ->
+        seen.merge(
+            each.candidate(),
+            new Seen(each, now.getEpochSecond()),
+            (old, fresh) ->
+                old.sighting().nativeHistograms() && !each.nativeHistograms() ? old : fresh));
     SeriesSettings series = search.narrowed(seen.values().stream().map(Seen::sighting).toList());
     found.put(app, new Found(series, Map.copyOf(seen), Expiry.usual(app, now)));
     return series;
@@ -169,15 +164,14 @@ final class ConventionFinder {
     return (grid.stepSeconds() >= STEP_SECONDS || length.toDays() == 0
             ? inPast(client, search, grid, PromQl::selector)
             : inPast(client, search, quarters, PromQl::selector)
-                .flatMap(
-                    used ->
-                        used.isEmpty()
-                            ? inPast(
-                                client,
-                                search,
-                                upToTheEnd,
-                                series -> PromQl.last(series, STEP_SECONDS, 0))
-                            : Uni.createFrom().item(used)))
+                .flatMap(used ->
+                    used.isEmpty()
+                        ? inPast(
+                            client,
+                            search,
+                            upToTheEnd,
+                            series -> PromQl.last(series, STEP_SECONDS, 0))
+                        : Uni.createFrom().item(used)))
         .map(used -> load.with(search.narrowed(used), load.spans()));
   }
 

@@ -74,11 +74,10 @@ record ConventionSearch(SourceQueries load, List<SourceSeries> candidates) {
         Stream.of(nearby, load.candidates().stream(), renamed)
             .flatMap(Function.identity())
             .sorted(
-                Comparator.comparing(
-                    (SourceSeries each) ->
-                        identity.matchers().stream()
-                            .map(LabelMatcher::label)
-                            .noneMatch(each.statusLabels()::contains)))
+                Comparator.comparing((SourceSeries each) ->
+                    identity.matchers().stream()
+                        .map(LabelMatcher::label)
+                        .noneMatch(each.statusLabels()::contains)))
             .toList());
   }
 
@@ -141,20 +140,18 @@ record ConventionSearch(SourceQueries load, List<SourceSeries> candidates) {
     List<List<PrometheusAnswer>> series = split(answer, QUERY);
     List<List<PrometheusAnswer>> histograms = split(answer, NATIVE);
     return IntStream.range(0, series.get(0).size())
-        .mapToObj(
-            member -> {
-              List<List<SampleSeries>> own =
-                  series.stream().map(each -> each.get(member).series()).toList();
-              return used.apply(own).stream()
-                  .map(
-                      i ->
-                          new Sighting(
-                              i,
-                              ways(own.get(i)),
-                              !load.dialect().nativeHistograms()
-                                  || !histograms.get(i).get(member).series().isEmpty()))
-                  .toList();
-            })
+        .mapToObj(member -> {
+          List<List<SampleSeries>> own =
+              series.stream().map(each -> each.get(member).series()).toList();
+          return used.apply(own).stream()
+              .map(i ->
+                  new Sighting(
+                      i,
+                      ways(own.get(i)),
+                      !load.dialect().nativeHistograms()
+                          || !histograms.get(i).get(member).series().isEmpty()))
+              .toList();
+        })
         .toList();
   }
 

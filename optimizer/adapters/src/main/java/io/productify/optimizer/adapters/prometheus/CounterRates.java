@@ -89,13 +89,12 @@ record CounterRates(Dialect dialect, RateSpans spans, boolean steady) {
             : "irate(%s[%ds])".formatted(PromQl.selector(counter), spans.memorySeconds());
     return PromQl.nativeHistogram(counter)
         .filter(histogram -> dialect.nativeHistograms())
-        .map(
-            histogram ->
-                "%s or histogram_count(%s or %s)"
-                    .formatted(
-                        classic,
-                        PromQl.rate(histogram, spans.seconds()),
-                        PromQl.rate(histogram, spans.memorySeconds())))
+        .map(histogram ->
+            "%s or histogram_count(%s or %s)"
+                .formatted(
+                    classic,
+                    PromQl.rate(histogram, spans.seconds()),
+                    PromQl.rate(histogram, spans.memorySeconds())))
         .orElse(classic);
   }
 

@@ -70,13 +70,12 @@ record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQueries {
   Optional<String> scrapeInterval() {
     return series
         .sampleSeconds()
-        .map(
-            seconds ->
-                "round(%1$s, %2$d) > %2$d or 0 * %1$s + %3$d"
-                    .formatted(
-                        grouping().aggregate("avg", seconds),
-                        SAMPLE_SECONDS,
-                        rates.spans().configuredSeconds()));
+        .map(seconds ->
+            "round(%1$s, %2$d) > %2$d or 0 * %1$s + %3$d"
+                .formatted(
+                    grouping().aggregate("avg", seconds),
+                    SAMPLE_SECONDS,
+                    rates.spans().configuredSeconds()));
   }
 
   ReplicaQueries ofReplicas() {
@@ -95,15 +94,14 @@ record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQueries {
     queries.put(MEASURED, meanCount(samples, samples));
     series
         .readiness(each -> "sum_over_time(%s[%ds])".formatted(each, span))
-        .ifPresent(
-            ready ->
-                queries.put(
-                    READY,
-                    meanCount(
-                        ready,
-                        series
-                            .readiness(each -> "count_over_time(%s[%ds])".formatted(each, span))
-                            .orElseThrow())));
+        .ifPresent(ready ->
+            queries.put(
+                READY,
+                meanCount(
+                    ready,
+                    series
+                        .readiness(each -> "count_over_time(%s[%ds])".formatted(each, span))
+                        .orElseThrow())));
     return queries;
   }
 
@@ -116,15 +114,12 @@ record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQueries {
    */
   private String warm(int span) {
     String old =
-        series.usage(
-                each ->
-                    "%s > 0 and %s offset %ds"
-                        .formatted(
-                            series.meanOf(each, span), each, ReplicaSeries.WARM_SECONDS + span))
+        series.usage(each ->
+            "%s > 0 and %s offset %ds"
+                .formatted(series.meanOf(each, span), each, ReplicaSeries.WARM_SECONDS + span))
             + series
-                .readiness(
-                    each ->
-                        "%s offset %ds == 0".formatted(each, ReplicaSeries.WARM_SECONDS / 3 + span))
+                .readiness(each ->
+                    "%s offset %ds == 0".formatted(each, ReplicaSeries.WARM_SECONDS / 3 + span))
                 .map(starting -> " unless on (%s) %s".formatted(series.replicaLabel(), starting))
                 .orElse("");
     return grouping().sum(by("avg", List.of(series.containerLabel()), old));

@@ -86,11 +86,10 @@ final class CpuSeries {
                 .orElse("");
     return answer.with(
         answer.series().stream()
-            .map(
-                one ->
-                    one.label(POD).isEmpty()
-                        ? one
-                        : one.with(WORKLOAD, workloads.computeIfAbsent(one.label(POD), workload)))
+            .map(one ->
+                one.label(POD).isEmpty()
+                    ? one
+                    : one.with(WORKLOAD, workloads.computeIfAbsent(one.label(POD), workload)))
             .toList());
   }
 
@@ -182,10 +181,9 @@ final class CpuSeries {
     return orchestrator == Orchestrator.NOMAD
         ? "(%s unless on (alloc_id,task) (%s or %s))"
             .formatted(
-                usage(
-                    ticks ->
-                        "(avg_over_time(%1$s[%2$dms]) or %1$s) / 1000"
-                            .formatted(ticks, 1000 * spans.configuredSeconds() - 1)),
+                usage(ticks ->
+                    "(avg_over_time(%1$s[%2$dms]) or %1$s) / 1000"
+                        .formatted(ticks, 1000 * spans.configuredSeconds() - 1)),
                 select(SignalSeries.TASK_COMPLETE.defaultName(), "", UnaryOperator.identity()),
                 select(SignalSeries.TASK_FAILED.defaultName(), "", UnaryOperator.identity()))
         : usage(seconds -> "irate(%s[%ds])".formatted(seconds, rangeSeconds));
@@ -326,17 +324,16 @@ final class CpuSeries {
       // Nomad's label job is exported_job, unless the scrape has honor_labels.
       case NOMAD ->
           Stream.of("exported_job", "job")
-              .map(
-                  label ->
-                      tagged(
-                          expression.apply(
-                              "%s{%s%s}"
-                                  .formatted(
-                                      metric,
-                                      label.equals("job") ? "exported_job=\"\"," : "",
-                                      conditions(namesIn(label)))),
-                          label,
-                          "(.+)"))
+              .map(label ->
+                  tagged(
+                      expression.apply(
+                          "%s{%s%s}"
+                              .formatted(
+                                  metric,
+                                  label.equals("job") ? "exported_job=\"\"," : "",
+                                  conditions(namesIn(label)))),
+                      label,
+                      "(.+)"))
               .collect(Collectors.joining(" or ", "(", ")"));
     };
   }

@@ -22,12 +22,9 @@ record DefaultSeriesQueries(
         targets.get(0).identity(),
         Members.of(
             targets.stream()
-                .map(
-                    target ->
-                        settings.matchersOf(
-                            target.identity(),
-                            settings.appLabel(),
-                            Optional.of(NomadSeries.NAMESPACE)))
+                .map(target ->
+                    settings.matchersOf(
+                        target.identity(), settings.appLabel(), Optional.of(NomadSeries.NAMESPACE)))
                 .toList()),
         rates);
   }

@@ -133,14 +133,13 @@ final class DoubleScrapes {
     // To count the replicas of all groups is dear, so that only confirms a finding.
     queue
         .run(() -> remedy(load, queries, at))
-        .flatMap(
-            matcher -> {
-              if (matcher.isEmpty()) {
-                return Uni.createFrom().item(matcher);
-              }
-              queries.put(REPLICAS, replicas(inAllGroups(target)));
-              return queue.run(() -> remedy(load, queries, at));
-            })
+        .flatMap(matcher -> {
+          if (matcher.isEmpty()) {
+            return Uni.createFrom().item(matcher);
+          }
+          queries.put(REPLICAS, replicas(inAllGroups(target)));
+          return queue.run(() -> remedy(load, queries, at));
+        })
         .subscribe()
         .with(confirmed -> confirmed.ifPresent(matcher -> warn(target, matcher)), failure -> {});
   }

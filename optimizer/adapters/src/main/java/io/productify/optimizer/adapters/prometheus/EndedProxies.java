@@ -113,16 +113,15 @@ final class EndedProxies {
             .orElse(Map.of());
     return client
         .instant(queries.counterNames(), named, Instant.ofEpochSecond(fall.epochSecond()))
-        .invoke(
-            answer -> {
-              int ended =
-                  answer.whole() && answer.value("ended") > 0
-                      ? (int) Math.min(fall.proxies(), answer.value("ended"))
-                      : 0;
-              verdicts
-                  .computeIfAbsent(load.app(), any -> new ConcurrentSkipListMap<>())
-                  .put(fall.epochSecond(), new Verdict(ended, ended > 0 || isOld(fall, grid)));
-            })
+        .invoke(answer -> {
+          int ended =
+              answer.whole() && answer.value("ended") > 0
+                  ? (int) Math.min(fall.proxies(), answer.value("ended"))
+                  : 0;
+          verdicts
+              .computeIfAbsent(load.app(), any -> new ConcurrentSkipListMap<>())
+              .put(fall.epochSecond(), new Verdict(ended, ended > 0 || isOld(fall, grid)));
+        })
         .replaceWithVoid();
   }
 
@@ -157,10 +156,8 @@ final class EndedProxies {
       known.headMap(grid.epochSecondAt(-grid.length())).clear();
       known
           .headMap(grid.endEpochSecond(), true)
-          .forEach(
-              (epochSecond, verdict) ->
-                  ended[Math.max(0, grid.nearestIndex(epochSecond.longValue()))] +=
-                      verdict.ended());
+          .forEach((epochSecond, verdict) ->
+              ended[Math.max(0, grid.nearestIndex(epochSecond.longValue()))] += verdict.ended());
     }
     return ended;
   }

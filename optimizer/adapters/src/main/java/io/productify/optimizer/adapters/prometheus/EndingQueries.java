@@ -65,14 +65,12 @@ record EndingQueries(SourceQueries load, String prefix) {
   private String requests(BiFunction<SourceSeries, Selector, String> counter) {
     List<SourceSeries> candidates = load.candidates();
     String ofTargets =
-        load.firstWithData(
-                each ->
-                    Optional.of(
-                        PromQl.labelled(
-                            each.increasesBy(
-                                statusLabels(each), counter.apply(each, each.requests())),
-                            CANDIDATE,
-                            Integer.toString(candidates.indexOf(each)))))
+        load.firstWithData(each ->
+                Optional.of(
+                    PromQl.labelled(
+                        each.increasesBy(statusLabels(each), counter.apply(each, each.requests())),
+                        CANDIDATE,
+                        Integer.toString(candidates.indexOf(each)))))
             .orElseThrow();
     List<String> kept =
         Stream.concat(
@@ -119,15 +117,14 @@ record EndingQueries(SourceQueries load, String prefix) {
   /** Returns the query of the requests that failed at some callers, by its name. */
   Map<String, String> ofCallers(
       BiFunction<SourceSeries, Selector, String> counter, Predicate<LoadSource.Convention> wanted) {
-    return load.firstWithData(
-            each ->
-                Optional.of(
-                        each.endings().callers().stream()
-                            .filter(wanted)
-                            .map(caller -> ofCaller(load.series(caller).toList(), counter))
-                            .toList())
-                    .filter(sums -> !sums.isEmpty())
-                    .map(Grouping.NONE::sumOf))
+    return load.firstWithData(each ->
+            Optional.of(
+                    each.endings().callers().stream()
+                        .filter(wanted)
+                        .map(caller -> ofCaller(load.series(caller).toList(), counter))
+                        .toList())
+                .filter(sums -> !sums.isEmpty())
+                .map(Grouping.NONE::sumOf))
         .map(query -> Map.of(prefix + CALLERS, query))
         .orElse(Map.of());
   }
@@ -191,11 +188,9 @@ record EndingQueries(SourceQueries load, String prefix) {
         arrivals.counters().size() + arrivals.retries().size() + arrivals.inProgress().size();
     double ended =
         IntStream.range(0, parts)
-            .mapToDouble(
-                part ->
-                    PrometheusAnswer.finite(
-                            answer.series(prefix + ARRIVALS.formatted(candidate, part)))
-                        .sum())
+            .mapToDouble(part ->
+                PrometheusAnswer.finite(answer.series(prefix + ARRIVALS.formatted(candidate, part)))
+                    .sum())
             .sum();
     return Math.max(0, ended - total(answer.series(prefix + REQUESTS)));
   }

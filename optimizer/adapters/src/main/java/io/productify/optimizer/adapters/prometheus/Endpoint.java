@@ -60,11 +60,9 @@ public record Endpoint(
     return Stream.of(parameters.split("&", -1))
         .filter(pair -> !pair.isEmpty())
         .map(pair -> pair.split("=", 2))
-        .map(
-            pair ->
-                Map.entry(
-                    pair[0],
-                    URLDecoder.decode(pair[1].replace("+", "%2B"), StandardCharsets.UTF_8)))
+        .map(pair ->
+            Map.entry(
+                pair[0], URLDecoder.decode(pair[1].replace("+", "%2B"), StandardCharsets.UTF_8)))
         .toList();
   }
 

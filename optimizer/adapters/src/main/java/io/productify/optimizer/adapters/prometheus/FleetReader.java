@@ -122,10 +122,8 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     return isAlone(question)
         ? Uni.createFrom().item(Optional.empty())
         : Uni.createFrom()
-            .completionStage(
-                () ->
-                    batches.read(
-                        question.load().key(), question.window().endEpochSecond(), question));
+            .completionStage(() ->
+                batches.read(question.load().key(), question.window().endEpochSecond(), question));
   }
 
   /** Has an application that has asked alone read with others from the next step on. */
@@ -183,15 +181,14 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     List<Load> loads = batch.stream().map(Question::load).toList();
     Uni<Batches.Read<Result>> read =
         ofBatches
-            .run(
-                () ->
-                    (failing
-                            ? counted(
-                                    client.ping(
-                                        loads.get(0).queries(client.dialect()).counterNames(), end))
-                                .replaceWithVoid()
-                            : Uni.createFrom().voidItem())
-                        .chain(() -> client.inDialect(dialect -> ask(batch, dialect))))
+            .run(() ->
+                (failing
+                        ? counted(
+                                client.ping(
+                                    loads.get(0).queries(client.dialect()).counterNames(), end))
+                            .replaceWithVoid()
+                        : Uni.createFrom().voidItem())
+                    .chain(() -> client.inDialect(dialect -> ask(batch, dialect))))
             .invoke(() -> onRead.accept(loads, end))
             .map(Batches.Read.Answered::new);
     return ofOthers.occupy(
@@ -237,12 +234,11 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     return windows
         .samples()
         .read(loads, new SampleReader.Wanted(tail, spans, dialect))
-        .invoke(
-            sampled -> {
-              if (sampled.hasAny()) {
-                countAnswer();
-              }
-            })
+        .invoke(sampled -> {
+          if (sampled.hasAny()) {
+            countAnswer();
+          }
+        })
         .flatMap(sampled -> ask(sampled, tail, spans));
   }
 
@@ -253,35 +249,31 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     boolean cpu = loads.get(0).target().isCpu();
     parts.add(
         window(sampled, tail)
-            .call(
-                answers ->
-                    windows
-                        .replicas()
-                        .readSizes(
-                            client,
-                            IntStream.range(0, loads.size())
-                                .filter(
-                                    i ->
-                                        cpu
-                                            && answers
-                                                .get(i)
-                                                .filter(own -> !own.series().isEmpty())
-                                                .isPresent())
-                                .mapToObj(loads::get)
-                                .toList(),
-                            tail)));
+            .call(answers ->
+                windows
+                    .replicas()
+                    .readSizes(
+                        client,
+                        IntStream.range(0, loads.size())
+                            .filter(i ->
+                                cpu
+                                    && answers
+                                        .get(i)
+                                        .filter(own -> !own.series().isEmpty())
+                                        .isPresent())
+                            .mapToObj(loads::get)
+                            .toList(),
+                        tail)));
     spans.forEach(span -> parts.addAll(outcomes(sampled, span, tail)));
     return Uni.join()
         .all(parts)
         .andCollectFailures()
-        .map(
-            all ->
-                IntStream.range(0, loads.size())
-                    .mapToObj(
-                        member ->
-                            result(tail, spans, all.stream().map(one -> one.get(member)).toList())
-                                .filter(own -> cpu || !own.load().series().isEmpty()))
-                    .toList());
+        .map(all ->
+            IntStream.range(0, loads.size())
+                .mapToObj(member ->
+                    result(tail, spans, all.stream().map(one -> one.get(member)).toList())
+                        .filter(own -> cpu || !own.load().series().isEmpty()))
+                .toList());
   }
 
   private Uni<List<Optional<PrometheusAnswer>>> window(SampledBatch batch, TimeGrid tail) {
@@ -333,22 +325,20 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     answered.add(
         batch.send(
             sampled -> Optional.ofNullable(sampled.outcomes().get(span)),
-            of.andThen(
-                queries ->
-                    new ListQuery<>(
-                        queries.ofNewest(), queries.load().members().orElseThrow()::splitSums)),
+            of.andThen(queries ->
+                new ListQuery<>(
+                    queries.ofNewest(), queries.load().members().orElseThrow()::splitSums)),
             send));
     for (LoadSource.Convention caller : first.candidates().get(0).endings().callers()) {
       answered.add(
           SteadyFirst.send(
               loads,
               dialect,
-              of.andThen(
-                  queries ->
-                      new ListQuery<>(
-                          queries.ofCallers(caller::equals),
-                          queries.load().series(caller).findFirst().orElseThrow().members()
-                              ::splitSums)),
+              of.andThen(queries ->
+                  new ListQuery<>(
+                      queries.ofCallers(caller::equals),
+                      queries.load().series(caller).findFirst().orElseThrow().members()
+                          ::splitSums)),
               send));
     }
     return answered;

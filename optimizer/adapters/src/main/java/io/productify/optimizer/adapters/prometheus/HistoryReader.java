@@ -38,11 +38,10 @@ final class HistoryReader {
 
   Uni<MetricsWindow> read(Load load, TimeGrid grid) {
     return background
-        .run(
-            (client, dialect) ->
-                ConventionFinder.within(client, load, grid)
-                    .flatMap(found -> rhythms.within(client, found, grid))
-                    .flatMap(found -> window(client, found, grid, dialect)))
+        .run((client, dialect) ->
+            ConventionFinder.within(client, load, grid)
+                .flatMap(found -> rhythms.within(client, found, grid))
+                .flatMap(found -> window(client, found, grid, dialect)))
         .onFailure()
         .invoke(this::warn);
   }
@@ -74,11 +73,10 @@ final class HistoryReader {
         .range(0, (grid.length() + PART_POINTS - 1) / PART_POINTS)
         .map(i -> grid.part(i * PART_POINTS, Math.min(grid.length(), (i + 1) * PART_POINTS)))
         .onItem()
-        .transformToUniAndConcatenate(
-            part ->
-                client
-                    .range(model.load().counterNames(), query, part)
-                    .map(answer -> SampleSeries.sum(answer.requireWhole(), part)))
+        .transformToUniAndConcatenate(part ->
+            client
+                .range(model.load().counterNames(), query, part)
+                .map(answer -> SampleSeries.sum(answer.requireWhole(), part)))
         .collect()
         .asList()
         .map(parts -> parts.stream().flatMapToDouble(Arrays::stream).toArray());
@@ -103,19 +101,17 @@ final class HistoryReader {
             load.counterNames(),
             load.requestRate(span) + (further.isEmpty() ? "" : " or " + PromQl.together(further)),
             grid)
-        .flatMap(
-            answer ->
-                load.responseTime(span)
-                    .filter(any -> OfferedLoad.needsResponseTime(answer))
-                    .map(query -> client.range(List.of(RESPONSE_TIME), query, grid))
-                    .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
-                    .map(
-                        times ->
-                            rates(
-                                answer,
-                                further.keySet(),
-                                grid,
-                                SampleSeries.sum(times.requireWhole(), grid))));
+        .flatMap(answer ->
+            load.responseTime(span)
+                .filter(any -> OfferedLoad.needsResponseTime(answer))
+                .map(query -> client.range(List.of(RESPONSE_TIME), query, grid))
+                .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
+                .map(times ->
+                    rates(
+                        answer,
+                        further.keySet(),
+                        grid,
+                        SampleSeries.sum(times.requireWhole(), grid))));
   }
 
   private static double[] rates(

@@ -38,10 +38,9 @@ sealed interface LoadQueries
     return settings
         .sources()
         .named(load.source())
-        .map(
-            source ->
-                new SourceQueries(
-                    settings, source, targets, source.nativeHistograms() ? rates : rates.classic()))
+        .map(source ->
+            new SourceQueries(
+                settings, source, targets, source.nativeHistograms() ? rates : rates.classic()))
         .<LoadQueries>map(
             queries -> queries.source().isQueue() ? new QueueQueries(queries) : queries)
         .orElseGet(() -> DefaultSeriesQueries.of(settings, targets, rates));

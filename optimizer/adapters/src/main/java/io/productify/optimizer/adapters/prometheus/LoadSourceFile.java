@@ -120,11 +120,10 @@ public final class LoadSourceFile {
 
   private static List<LoadSource> read(Map<?, ?> entries) {
     return entries.entrySet().stream()
-        .map(
-            entry -> {
-              String name = String.valueOf(entry.getKey());
-              return within("source " + name, () -> source(name, entry.getValue()));
-            })
+        .map(entry -> {
+          String name = String.valueOf(entry.getKey());
+          return within("source " + name, () -> source(name, entry.getValue()));
+        })
         .toList();
   }
 
@@ -136,11 +135,10 @@ public final class LoadSourceFile {
         perReplica,
         Set.copyOf(each(fields, "sees", Sight::parse)),
         list(fields.get("conventions")).stream()
-            .map(
-                each ->
-                    Stream.of("backlog", "done", "offset").anyMatch(map(each)::containsKey)
-                        ? queue(fields(each, QUEUE_KEYS), perReplica)
-                        : convention(fields(each, CONVENTION_KEYS), perReplica))
+            .map(each ->
+                Stream.of("backlog", "done", "offset").anyMatch(map(each)::containsKey)
+                    ? queue(fields(each, QUEUE_KEYS), perReplica)
+                    : convention(fields(each, CONVENTION_KEYS), perReplica))
             .toList());
   }
 
@@ -214,19 +212,18 @@ public final class LoadSourceFile {
         each(fields, "pool_size", Selector::parse),
         Optional.empty(),
         Optional.ofNullable(fields.get("model"))
-            .map(
-                given ->
-                    within(
-                        "model",
-                        () -> {
-                          if (!perReplica
-                              || !fields.containsKey("histogram")
-                              || !fields.containsKey("errors")) {
-                            throw new IllegalArgumentException(
-                                "it needs per_replica, errors, and the histogram of first tokens");
-                          }
-                          return model(fields(given, MODEL_KEYS), always);
-                        })));
+            .map(given ->
+                within(
+                    "model",
+                    () -> {
+                      if (!perReplica
+                          || !fields.containsKey("histogram")
+                          || !fields.containsKey("errors")) {
+                        throw new IllegalArgumentException(
+                            "it needs per_replica, errors, and the histogram of first tokens");
+                      }
+                      return model(fields(given, MODEL_KEYS), always);
+                    })));
   }
 
   private static ModelSeries model(Map<?, ?> fields, List<LabelMatcher> always) {

@@ -50,13 +50,12 @@ record Members(List<LabelMatcher> matchers, Grouping grouping, List<List<LabelMa
         answer.series().stream().collect(Collectors.groupingBy(this::nameOf)).values();
     return own.stream()
         .map(SampleSeries::meeting)
-        .map(
-            selects ->
-                answer.with(
-                    byName.stream()
-                        .filter(series -> selects.test(series.get(0)))
-                        .flatMap(List::stream)
-                        .toList()))
+        .map(selects ->
+            answer.with(
+                byName.stream()
+                    .filter(series -> selects.test(series.get(0)))
+                    .flatMap(List::stream)
+                    .toList()))
         .toList();
   }
 
@@ -66,11 +65,9 @@ record Members(List<LabelMatcher> matchers, Grouping grouping, List<List<LabelMa
    */
   List<Optional<PrometheusAnswer>> splitSums(PrometheusAnswer answer) {
     return split(answer).stream()
-        .map(
-            part ->
-                Optional.of(part)
-                    .filter(
-                        any -> part.series().stream().map(this::nameOf).distinct().count() <= 1))
+        .map(part ->
+            Optional.of(part)
+                .filter(any -> part.series().stream().map(this::nameOf).distinct().count() <= 1))
         .toList();
   }
 

@@ -78,18 +78,15 @@ final class MissingLoads {
     Load load = settings.assumedLoad(target);
     CompletableFuture<Void> done =
         background
-            .run(
-                (client, dialect) ->
-                    requestMatchers(client, load.queries(dialect), now)
-                        .flatMap(
-                            matchers ->
-                                nearestName(client, load.queries(dialect), now)
-                                    .map(
-                                        name ->
-                                            new Found(
-                                                settings.series().withRequestMatchers(matchers),
-                                                name,
-                                                expiry))))
+            .run((client, dialect) ->
+                requestMatchers(client, load.queries(dialect), now)
+                    .flatMap(matchers ->
+                        nearestName(client, load.queries(dialect), now)
+                            .map(name ->
+                                new Found(
+                                    settings.series().withRequestMatchers(matchers),
+                                    name,
+                                    expiry))))
             .invoke(cause -> found.put(app, cause))
             .replaceWithVoid()
             .subscribeAsCompletionStage();
@@ -115,11 +112,10 @@ final class MissingLoads {
     }
     return client
         .range(load.counterNames(), named, TimeGrid.endingAt(now, STEP_SECONDS, POINTS))
-        .map(
-            answer ->
-                answer.series().stream()
-                    .map(one -> matchers.get(one.label(PromQl.SERIES)))
-                    .collect(Collectors.toSet()))
+        .map(answer ->
+            answer.series().stream()
+                .map(one -> matchers.get(one.label(PromQl.SERIES)))
+                .collect(Collectors.toSet()))
         .map(both -> configured.stream().filter(both::contains).toList());
   }
 
@@ -161,22 +157,19 @@ final class MissingLoads {
     String typed = source.target().identity().loadOrDefault().name();
     return client
         .instant(load.counterNames(), named, now)
-        .map(
-            answer ->
-                IntStream.range(0, candidates.size())
-                    .boxed()
-                    .flatMap(
-                        i ->
-                            answer.series(NAMES + i).stream()
-                                .flatMap(
-                                    one ->
-                                        candidates
-                                            .get(i)
-                                            .convention()
-                                            .naming()
-                                            .nameIn(one.label(candidates.get(i).nameLabel()))
-                                            .stream()))
-                    .toList())
+        .map(answer ->
+            IntStream.range(0, candidates.size())
+                .boxed()
+                .flatMap(i ->
+                    answer.series(NAMES + i).stream()
+                        .flatMap(one ->
+                            candidates
+                                .get(i)
+                                .convention()
+                                .naming()
+                                .nameIn(one.label(candidates.get(i).nameLabel()))
+                                .stream()))
+                .toList())
         .map(names -> NearestName.of(typed, names).filter(name -> !names.contains(typed)));
   }
 }

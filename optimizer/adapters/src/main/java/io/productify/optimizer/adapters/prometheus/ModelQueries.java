@@ -25,10 +25,8 @@ record ModelQueries(SourceQueries load) {
 
   /** Returns the computed tokens per second, which are the load. */
   String tokens(int span) {
-    return sum(
-        (each, model) ->
-            "%s + %s"
-                .formatted(rate(each, model.prompt(), span), rate(each, model.generated(), span)));
+    return sum((each, model) ->
+        "%s + %s".formatted(rate(each, model.prompt(), span), rate(each, model.generated(), span)));
   }
 
   /**
@@ -61,13 +59,12 @@ record ModelQueries(SourceQueries load) {
 
   private Optional<String> ofColdCaches(int span) {
     return cachedTokens(span)
-        .map(
-            cached ->
-                "%1$s * (%2$s + %3$s) - %3$s"
-                    .formatted(
-                        warmHitRate(span).orElseThrow(),
-                        sum((each, model) -> rate(each, model.prompt(), span)),
-                        cached));
+        .map(cached ->
+            "%1$s * (%2$s + %3$s) - %3$s"
+                .formatted(
+                    warmHitRate(span).orElseThrow(),
+                    sum((each, model) -> rate(each, model.prompt(), span)),
+                    cached));
   }
 
   private Optional<String> cachedTokens(int span) {
@@ -76,31 +73,27 @@ record ModelQueries(SourceQueries load) {
 
   private Optional<String> warmHitRate(int span) {
     return ofWarmReplicas(ModelSeries::cached, span)
-        .map(
-            cached ->
-                "%1$s / (%1$s + %2$s)"
-                    .formatted(
-                        cached,
-                        ofWarmReplicas(model -> Optional.of(model.prompt()), span).orElseThrow()));
+        .map(cached ->
+            "%1$s / (%1$s + %2$s)"
+                .formatted(
+                    cached,
+                    ofWarmReplicas(model -> Optional.of(model.prompt()), span).orElseThrow()));
   }
 
   private Optional<String> ofWarmReplicas(
       Function<ModelSeries, Optional<Selector>> counter, int span) {
-    return load.sum(
-        each ->
-            counter
-                .apply(model(each))
-                .map(
-                    found ->
-                        "%s and %s"
-                            .formatted(
-                                rate(each, found, span),
-                                each.ofTargets(
-                                    "%s offset %ds"
-                                        .formatted(
-                                            PromQl.selector(
-                                                model(each).running().where(each.matchers())),
-                                            ModelSeries.WARM_UP_SECONDS)))));
+    return load.sum(each ->
+        counter
+            .apply(model(each))
+            .map(found ->
+                "%s and %s"
+                    .formatted(
+                        rate(each, found, span),
+                        each.ofTargets(
+                            "%s offset %ds"
+                                .formatted(
+                                    PromQl.selector(model(each).running().where(each.matchers())),
+                                    ModelSeries.WARM_UP_SECONDS)))));
   }
 
   /**
@@ -110,15 +103,13 @@ record ModelQueries(SourceQueries load) {
   String lateShare(int span) {
     return "1 - %s / %s"
         .formatted(
-            sum(
-                (each, model) ->
-                    rate(
-                        each,
-                        firstTokens(each, "_bucket")
-                            .where(
-                                List.of(
-                                    PromQl.matching("le", spellings(model.firstTokenSeconds())))),
-                        span)),
+            sum((each, model) ->
+                rate(
+                    each,
+                    firstTokens(each, "_bucket")
+                        .where(
+                            List.of(PromQl.matching("le", spellings(model.firstTokenSeconds())))),
+                    span)),
             sum((each, model) -> rate(each, firstTokens(each, "_count"), span)));
   }
 
@@ -167,18 +158,15 @@ record ModelQueries(SourceQueries load) {
     cachedTokens(span).ifPresent(query -> queries.put(Series.CACHED_TOKENS, query));
     warmHitRate(span).ifPresent(query -> queries.put(Series.WARM_HIT_RATE, query));
     // Each engine of a replica has a cache of its own.
-    load.sum(
-            each ->
-                model(each)
-                    .cache()
-                    .map(
-                        cache ->
-                            "%s / %s"
-                                .formatted(
-                                    gauge(each, cache),
-                                    each.ofTargets(
-                                        PromQl.selector(cache.where(each.matchers()))
-                                            + " >= bool 0"))))
+    load.sum(each ->
+            model(each)
+                .cache()
+                .map(cache ->
+                    "%s / %s"
+                        .formatted(
+                            gauge(each, cache),
+                            each.ofTargets(
+                                PromQl.selector(cache.where(each.matchers())) + " >= bool 0"))))
         .ifPresent(query -> queries.put(Series.USED_CACHE, query));
     return queries;
   }

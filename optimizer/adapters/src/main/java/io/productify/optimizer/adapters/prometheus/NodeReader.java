@@ -27,14 +27,13 @@ record NodeReader(QueryApi client, SignalSettings settings) {
     return client
         .instant(List.of(total), total, now)
         .map(answer -> answer.requireWhole().stream().map(this::node).toList())
-        .invoke(
-            nodes -> {
-              if (nodes.isEmpty()) {
-                throw new MetricsUnavailableException(
-                    "no series of any node: set publish_node_metrics in Nomad's telemetry",
-                    List.of(total));
-              }
-            });
+        .invoke(nodes -> {
+          if (nodes.isEmpty()) {
+            throw new MetricsUnavailableException(
+                "no series of any node: set publish_node_metrics in Nomad's telemetry",
+                List.of(total));
+          }
+        });
   }
 
   private ClusterNode node(SampleSeries series) {
@@ -77,15 +76,13 @@ record NodeReader(QueryApi client, SignalSettings settings) {
   private Uni<Map<String, Double>> byNode(String metric, String query, Instant now) {
     return client
         .instant(List.of(metric), query, now)
-        .map(
-            answer -> {
-              Map<String, Double> byNode = new HashMap<>();
-              for (SampleSeries one : answer.requireWhole()) {
-                PrometheusAnswer.finite(List.of(one))
-                    .forEach(value -> byNode.put(name(one), value));
-              }
-              return byNode;
-            });
+        .map(answer -> {
+          Map<String, Double> byNode = new HashMap<>();
+          for (SampleSeries one : answer.requireWhole()) {
+            PrometheusAnswer.finite(List.of(one)).forEach(value -> byNode.put(name(one), value));
+          }
+          return byNode;
+        });
   }
 
   private static Map<String, NodeUsage> joined(

@@ -47,11 +47,9 @@ record OutcomeQueries(SourceQueries load, Outcomes.Query asked, int ageSeconds, 
     Map<String, String> queries = withOffset(replicas());
     asked
         .backfill()
-        .ifPresent(
-            span ->
-                backfill(rangeOf(span))
-                    .forEach(
-                        (name, query) -> queries.put(name, earlier(query, span.ageSeconds()))));
+        .ifPresent(span ->
+            backfill(rangeOf(span))
+                .forEach((name, query) -> queries.put(name, earlier(query, span.ageSeconds()))));
     return queries;
   }
 
@@ -134,18 +132,14 @@ record OutcomeQueries(SourceQueries load, Outcomes.Query asked, int ageSeconds, 
     Optional.of(load)
         .filter(any -> asked.ordered() > 0)
         .flatMap(SourceQueries::serving)
-        .ifPresent(
-            serving -> {
-              queries.put(SERVING, serving);
-              queries.put(
-                  COMPLETE,
-                  "count_over_time((%s >= %d)[%ds:%ds])"
-                      .formatted(
-                          serving,
-                          asked.ordered(),
-                          Math.max(1, asked.orderSeconds()),
-                          orderStep()));
-            });
+        .ifPresent(serving -> {
+          queries.put(SERVING, serving);
+          queries.put(
+              COMPLETE,
+              "count_over_time((%s >= %d)[%ds:%ds])"
+                  .formatted(
+                      serving, asked.ordered(), Math.max(1, asked.orderSeconds()), orderStep()));
+        });
     if (asked.earlierSeconds() > 0) {
       NomadSeries nomad = new NomadSeries(load.target());
       String earlier =
@@ -180,28 +174,25 @@ record OutcomeQueries(SourceQueries load, Outcomes.Query asked, int ageSeconds, 
     Optional<Outcomes> backfill =
         asked
             .backfill()
-            .flatMap(
-                span ->
-                    new EndingQueries(load, BACKFILL)
-                        .read(answer, rangeOf(span))
-                        .map(
-                            rates ->
-                                new Outcomes(
-                                    span.seconds(),
-                                    rates,
-                                    slow(BACKFILL).flatMap(queries -> queries.read(answer)),
-                                    Outcomes.Replicas.UNKNOWN,
-                                    Optional.empty())));
+            .flatMap(span ->
+                new EndingQueries(load, BACKFILL)
+                    .read(answer, rangeOf(span))
+                    .map(rates ->
+                        new Outcomes(
+                            span.seconds(),
+                            rates,
+                            slow(BACKFILL).flatMap(queries -> queries.read(answer)),
+                            Outcomes.Replicas.UNKNOWN,
+                            Optional.empty())));
     return new EndingQueries(load, NEWEST)
         .read(answer, countedSeconds())
-        .map(
-            rates ->
-                new Outcomes(
-                    spanSeconds(),
-                    rates,
-                    slow(NEWEST).flatMap(queries -> queries.read(answer)),
-                    replicas,
-                    backfill));
+        .map(rates ->
+            new Outcomes(
+                spanSeconds(),
+                rates,
+                slow(NEWEST).flatMap(queries -> queries.read(answer)),
+                replicas,
+                backfill));
   }
 
   private static OptionalDouble known(PrometheusAnswer answer, String query) {

@@ -32,26 +32,21 @@ record PoolQueries(SourceQueries load) {
     Map<String, String> queries = new LinkedHashMap<>();
     Grouping grouping = load.grouping();
     int span = imbalanceSeconds(load.rates().spans());
-    load.firstWithData(
-            each ->
-                each.histogram()
-                    .map(
-                        time ->
-                            each.ofTargets(
-                                load.rates()
-                                    .of(each.ofLoad(time.series().get(0)).part("_sum"), span))))
+    load.firstWithData(each ->
+            each.histogram()
+                .map(time ->
+                    each.ofTargets(
+                        load.rates().of(each.ofLoad(time.series().get(0)).part("_sum"), span))))
         .filter(any -> load.source().perReplica())
-        .ifPresent(
-            busy ->
-                queries.put(
-                    IMBALANCE,
-                    grouping.aggregate("max", busy) + " / " + grouping.aggregate("avg", busy)));
+        .ifPresent(busy ->
+            queries.put(
+                IMBALANCE,
+                grouping.aggregate("max", busy) + " / " + grouping.aggregate("avg", busy)));
     // With virtual threads the gauge is -1.
-    load.firstWithData(
-            each ->
-                each.convention().poolSize().stream()
-                    .map(gauge -> PromQl.selector(gauge.where(each.matchers())) + " > 0")
-                    .reduce("%s or %s"::formatted))
+    load.firstWithData(each ->
+            each.convention().poolSize().stream()
+                .map(gauge -> PromQl.selector(gauge.where(each.matchers())) + " > 0")
+                .reduce("%s or %s"::formatted))
         .ifPresent(sizes -> queries.put(SIZE, grouping.aggregate("min", sizes)));
     return queries;
   }

@@ -68,13 +68,12 @@ final class PresentReader {
             batched.isEmpty() && rhythms.isDue(load.app(), query.now()),
             jumps);
     return ask(query, load, wanted)
-        .map(
-            own ->
-                new Present(
-                    outcomes
-                        .map(shared -> PrometheusAnswer.joined(own.asked(), List.of(own, shared)))
-                        .orElse(own),
-                    known.orElseGet(() -> sizesOf(query, own))));
+        .map(own ->
+            new Present(
+                outcomes
+                    .map(shared -> PrometheusAnswer.joined(own.asked(), List.of(own, shared)))
+                    .orElse(own),
+                known.orElseGet(() -> sizesOf(query, own))));
   }
 
   /** Returns what is known without a query. */
@@ -86,11 +85,10 @@ final class PresentReader {
 
   private Optional<ReplicaSizes> pricedSizes(MetricsQuery query) {
     return Optional.ofNullable(sizes.get(query.target()))
-        .filter(
-            last ->
-                query.size() == Size.OPTIONAL
-                    && Duration.between(last.readAt(), query.now()).abs().toSeconds()
-                        < Jitter.of(query.target().app(), PRICED_SIZE_SECONDS))
+        .filter(last ->
+            query.size() == Size.OPTIONAL
+                && Duration.between(last.readAt(), query.now()).abs().toSeconds()
+                    < Jitter.of(query.target().app(), PRICED_SIZE_SECONDS))
         .map(Sized::sizes);
   }
 

@@ -73,10 +73,8 @@ final class PromQl {
   /** Tells whether none of some queries is too long by itself. */
   static boolean eachFits(Map<String, String> queries) {
     return queries.entrySet().stream()
-        .allMatch(
-            query ->
-                bytesOf(query.getValue()) + bytesOf(labelled("", SERIES, query.getKey()))
-                    <= MAX_BYTES);
+        .allMatch(query ->
+            bytesOf(query.getValue()) + bytesOf(labelled("", SERIES, query.getKey())) <= MAX_BYTES);
   }
 
   static boolean fits(String query) {

@@ -108,15 +108,14 @@ final class PrometheusClient implements QueryApi {
     return queries
         .apply(assumed)
         .onFailure()
-        .recoverWithUni(
-            failure -> {
-              if (!dialect().equals(assumed)) {
-                return inDialect(queries);
-              }
-              return assumed.nativeHistograms() && QueryFailure.isInvalid(failure)
-                  ? queries.apply(assumed.classic()).invoke(() -> learnDialect(Dialect::classic))
-                  : Uni.createFrom().failure(failure);
-            });
+        .recoverWithUni(failure -> {
+          if (!dialect().equals(assumed)) {
+            return inDialect(queries);
+          }
+          return assumed.nativeHistograms() && QueryFailure.isInvalid(failure)
+              ? queries.apply(assumed.classic()).invoke(() -> learnDialect(Dialect::classic))
+              : Uni.createFrom().failure(failure);
+        });
   }
 
   private void learnDialect(UnaryOperator<Dialect> lesson) {
@@ -160,13 +159,12 @@ final class PrometheusClient implements QueryApi {
 
   private Uni<PrometheusAnswer> at(List<String> asked, String promQl, Instant at, boolean range) {
     return Uni.createFrom()
-        .deferred(
-            () ->
-                ask(
-                    asked,
-                    range,
-                    true,
-                    Map.of("query", promQl, "time", Long.toString(at.getEpochSecond()))));
+        .deferred(() ->
+            ask(
+                asked,
+                range,
+                true,
+                Map.of("query", promQl, "time", Long.toString(at.getEpochSecond()))));
   }
 
   /**
@@ -278,11 +276,10 @@ final class PrometheusClient implements QueryApi {
               default -> "";
             };
     return mistake(asked, response)
-        .orElseGet(
-            () ->
-                QueryFailure.ofStatus(status)
-                    .map(kind -> unusable(asked, why, kind))
-                    .orElseGet(() -> unusable(asked, why)));
+        .orElseGet(() ->
+            QueryFailure.ofStatus(status)
+                .map(kind -> unusable(asked, why, kind))
+                .orElseGet(() -> unusable(asked, why)));
   }
 
   static MetricsUnavailableException unusable(

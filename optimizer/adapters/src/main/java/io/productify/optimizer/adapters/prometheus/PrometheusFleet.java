@@ -65,16 +65,15 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   @Override
   public List<Workload> workloads(Instant at) {
     return Arrays.stream(Workload.Kind.values())
-        .flatMap(
-            kind ->
-                whole(
-                        client.instant(
-                            List.of(WorkloadQueries.readyMetric(kind)),
-                            WorkloadQueries.list(kind, scope),
-                            at))
-                    .series()
-                    .stream()
-                    .map(one -> WorkloadQueries.workloadOf(kind, one)))
+        .flatMap(kind ->
+            whole(
+                    client.instant(
+                        List.of(WorkloadQueries.readyMetric(kind)),
+                        WorkloadQueries.list(kind, scope),
+                        at))
+                .series()
+                .stream()
+                .map(one -> WorkloadQueries.workloadOf(kind, one)))
         .distinct()
         .sorted(Comparator.comparing(Workload::id).thenComparing(Workload::cluster))
         .toList();
@@ -324,9 +323,8 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
         ? load.ready("max")
         : load.ofCounters(
                 counter -> PromQl.classicOrNative(counter, load.dialect(), PromQl::selector))
-            .map(
-                counters ->
-                    "count(count %s (%s))".formatted(PromQl.by(PromQl.REPORTER_LABELS), counters));
+            .map(counters ->
+                "count(count %s (%s))".formatted(PromQl.by(PromQl.REPORTER_LABELS), counters));
   }
 
   private static PrometheusAnswer whole(Uni<PrometheusAnswer> query) {

@@ -122,16 +122,14 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
 
   private Uni<List<FoundLoad>> find(String source, Convention convention, Instant now) {
     return rates(convention, assumed, now)
-        .flatMap(
-            rates ->
-                rates.isEmpty()
-                    ? Uni.createFrom().item(List.of())
-                    : rhythms(convention, now)
-                        .flatMap(
-                            rhythms ->
-                                withFlushed(convention, rates, rhythms, now)
-                                    .map(all -> loads(source, convention, all, rhythms)))
-                        .flatMap(loads -> withPods(source, convention, loads, now)));
+        .flatMap(rates ->
+            rates.isEmpty()
+                ? Uni.createFrom().item(List.of())
+                : rhythms(convention, now)
+                    .flatMap(rhythms ->
+                        withFlushed(convention, rates, rhythms, now)
+                            .map(all -> loads(source, convention, all, rhythms)))
+                    .flatMap(loads -> withPods(source, convention, loads, now)));
   }
 
   private Uni<List<FoundLoad>> withPods(
@@ -161,16 +159,14 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
     return client
         .instant(List.of(counter.metric()), query, now)
         .map(answer -> byKey(convention, answer))
-        .map(
-            series ->
-                loads.entrySet().stream()
-                    .map(
-                        load ->
-                            countedBy(
-                                load.getValue(),
-                                perReplica,
-                                series.getOrDefault(load.getKey(), PrometheusAnswer.NONE)))
-                    .toList());
+        .map(series ->
+            loads.entrySet().stream()
+                .map(load ->
+                    countedBy(
+                        load.getValue(),
+                        perReplica,
+                        series.getOrDefault(load.getKey(), PrometheusAnswer.NONE)))
+                .toList());
   }
 
   private static FoundLoad countedBy(FoundLoad load, boolean perReplica, PrometheusAnswer answer) {
@@ -201,50 +197,45 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
     Selector counter = convention.requests().where(settings.configured());
     boolean repeated = convention.queue().filter(QueueSeries::isOffset).isPresent();
     return client
-        .inDialect(
-            dialect -> {
-              String rate =
-                  Stream.of(SHORT_SECONDS, LONG_SECONDS)
-                      .map(span -> new CounterRates(dialect, spans).of(counter, span))
-                      .map(
-                          rates ->
-                              ScrapeTargets.ANY.sumBy(
-                                  grouping(convention, dialect),
-                                  repeated ? QueueExpressions.onceOf(convention, rates) : rates))
-                      .collect(Collectors.joining(" or "));
-              String idle =
-                  convention.queue().isEmpty()
-                      ? ""
-                      : " or 0 * count %s (%s)"
+        .inDialect(dialect -> {
+          String rate =
+              Stream.of(SHORT_SECONDS, LONG_SECONDS)
+                  .map(span -> new CounterRates(dialect, spans).of(counter, span))
+                  .map(rates ->
+                      ScrapeTargets.ANY.sumBy(
+                          grouping(convention, dialect),
+                          repeated ? QueueExpressions.onceOf(convention, rates) : rates))
+                  .collect(Collectors.joining(" or "));
+          String idle =
+              convention.queue().isEmpty()
+                  ? ""
+                  : " or 0 * count %s (%s)"
+                      .formatted(
+                          PromQl.by(grouping(convention, dialect)),
+                          PromQl.selector(convention.presence().where(settings.configured())));
+          String streams =
+              convention
+                  .queue()
+                  .flatMap(QueueSeries::stream)
+                  .map(marker ->
+                      " unless on %s %s"
                           .formatted(
-                              PromQl.by(grouping(convention, dialect)),
-                              PromQl.selector(convention.presence().where(settings.configured())));
-              String streams =
-                  convention
-                      .queue()
-                      .flatMap(QueueSeries::stream)
-                      .map(
-                          marker ->
-                              " unless on %s %s"
-                                  .formatted(
-                                      PromQl.labels(grouping(convention, dialect)),
-                                      PromQl.selector(marker)))
-                      .orElse("");
-              return client.instant(
-                  List.of(counter.metric()),
-                  streams.isEmpty() ? rate + idle : "(" + rate + idle + ")" + streams,
-                  now);
-            })
-        .map(
-            answer -> {
-              Map<Key, Double> rates = new HashMap<>();
-              byKey(convention, answer)
-                  .forEach(
-                      (key, own) ->
-                          PrometheusAnswer.finite(own.series())
-                              .forEach(rate -> rates.merge(key, rate, Double::sum)));
-              return rates;
-            });
+                              PromQl.labels(grouping(convention, dialect)),
+                              PromQl.selector(marker)))
+                  .orElse("");
+          return client.instant(
+              List.of(counter.metric()),
+              streams.isEmpty() ? rate + idle : "(" + rate + idle + ")" + streams,
+              now);
+        })
+        .map(answer -> {
+          Map<Key, Double> rates = new HashMap<>();
+          byKey(convention, answer)
+              .forEach((key, own) ->
+                  PrometheusAnswer.finite(own.series())
+                      .forEach(rate -> rates.merge(key, rate, Double::sum)));
+          return rates;
+        });
   }
 
   /** The rhythm is only a remark, so a load is also listed if these queries fail. */
@@ -258,47 +249,38 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
     Map<Key, RateSpans> found = new HashMap<>();
     return client
         .instant(asked, queries.first(), now)
-        .call(
-            first -> {
-              Map<TimeGrid, List<Key>> resting = new HashMap<>();
-              byKey(convention, first)
-                  .forEach(
-                      (key, own) ->
-                          RhythmQueries.scrapeSeconds(own)
-                              .ifPresent(
-                                  seconds -> {
-                                    found.put(key, assumed.scrapedEvery(seconds));
-                                    if (RhythmQueries.rests(own) && convention.queue().isEmpty()) {
-                                      resting
-                                          .computeIfAbsent(
-                                              RhythmQueries.secondGrid(
-                                                  assumed.scrapedEvery(seconds), now),
-                                              any -> new ArrayList<>())
-                                          .add(key);
-                                    }
-                                  }));
-              return inTurn(
-                  resting.keySet(),
-                  grid ->
-                      client
-                          .range(asked, queries.second(), grid)
-                          .invoke(
-                              second ->
-                                  byKey(convention, second)
-                                      .forEach(
-                                          (key, own) -> {
-                                            if (resting
-                                                .getOrDefault(grid, List.of())
-                                                .contains(key)) {
-                                              found.computeIfPresent(
-                                                  key,
-                                                  (same, spans) ->
-                                                      spans.flushedEvery(
-                                                          FlushPeriod.of(own.series(), grid)
-                                                              .orElse(0)));
-                                            }
-                                          })));
-            })
+        .call(first -> {
+          Map<TimeGrid, List<Key>> resting = new HashMap<>();
+          byKey(convention, first)
+              .forEach((key, own) ->
+                  RhythmQueries.scrapeSeconds(own)
+                      .ifPresent(seconds -> {
+                        found.put(key, assumed.scrapedEvery(seconds));
+                        if (RhythmQueries.rests(own) && convention.queue().isEmpty()) {
+                          resting
+                              .computeIfAbsent(
+                                  RhythmQueries.secondGrid(assumed.scrapedEvery(seconds), now),
+                                  any -> new ArrayList<>())
+                              .add(key);
+                        }
+                      }));
+          return inTurn(
+              resting.keySet(),
+              grid ->
+                  client
+                      .range(asked, queries.second(), grid)
+                      .invoke(second ->
+                          byKey(convention, second)
+                              .forEach((key, own) -> {
+                                if (resting.getOrDefault(grid, List.of()).contains(key)) {
+                                  found.computeIfPresent(
+                                      key,
+                                      (same, spans) ->
+                                          spans.flushedEvery(
+                                              FlushPeriod.of(own.series(), grid).orElse(0)));
+                                }
+                              })));
+        })
         .onFailure()
         .recoverWithItem(PrometheusAnswer.NONE)
         .replaceWith(found);
@@ -312,14 +294,12 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
             rhythms.values().stream().filter(RateSpans::isFlushed).distinct().toList(),
             spans ->
                 rates(convention, spans, now)
-                    .invoke(
-                        again ->
-                            again.forEach(
-                                (key, rate) -> {
-                                  if (spans.equals(rhythms.get(key))) {
-                                    all.put(key, rate);
-                                  }
-                                })))
+                    .invoke(again ->
+                        again.forEach((key, rate) -> {
+                          if (spans.equals(rhythms.get(key))) {
+                            all.put(key, rate);
+                          }
+                        })))
         .replaceWith(all);
   }
 
@@ -348,11 +328,8 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
       present(convention.naming().labels(), series)
           .findFirst()
           .flatMap(label -> convention.naming().nameIn(label.value()))
-          .ifPresent(
-              name ->
-                  parts
-                      .computeIfAbsent(new Key(name, scope), any -> new ArrayList<>())
-                      .add(series));
+          .ifPresent(name ->
+              parts.computeIfAbsent(new Key(name, scope), any -> new ArrayList<>()).add(series));
     }
     return parts.entrySet().stream()
         .collect(Collectors.toMap(Map.Entry::getKey, part -> answer.with(part.getValue())));

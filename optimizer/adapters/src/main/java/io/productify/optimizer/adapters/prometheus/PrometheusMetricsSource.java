@@ -135,10 +135,9 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   @Override
   public CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
     return readHistory(target, grid)
-        .invoke(
-            read ->
-                doubleScrapes.check(
-                    applications.known(target), Instant.ofEpochSecond(grid.endEpochSecond())))
+        .invoke(read ->
+            doubleScrapes.check(
+                applications.known(target), Instant.ofEpochSecond(grid.endEpochSecond())))
         .subscribeAsCompletionStage();
   }
 

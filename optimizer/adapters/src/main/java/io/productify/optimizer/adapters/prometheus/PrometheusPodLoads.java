@@ -47,13 +47,12 @@ public final class PrometheusPodLoads implements PodLoads, AutoCloseable {
     return client
         .instant(List.of("the load of each pod"), PromQl.together(measures), now)
         .invoke(PrometheusAnswer::requireWhole)
-        .map(
-            answer ->
-                measures.keySet().stream()
-                    .map(name -> byPod(answer.series(name)))
-                    .filter(loads -> !loads.isEmpty())
-                    .findFirst()
-                    .orElse(Map.of()))
+        .map(answer ->
+            measures.keySet().stream()
+                .map(name -> byPod(answer.series(name)))
+                .filter(loads -> !loads.isEmpty())
+                .findFirst()
+                .orElse(Map.of()))
         .subscribeAsCompletionStage();
   }
 
@@ -63,14 +62,13 @@ public final class PrometheusPodLoads implements PodLoads, AutoCloseable {
     settings.sources().all().stream()
         .flatMap(source -> source.conventions().stream())
         .flatMap(convention -> convention.model().stream())
-        .forEach(
-            model ->
-                queries.put(
-                    "open requests " + queries.size(),
-                    "sum by (pod) (%s) + sum by (pod) (%s)"
-                        .formatted(
-                            PromQl.selector(model.running().where(own)),
-                            PromQl.selector(model.waiting().where(own)))));
+        .forEach(model ->
+            queries.put(
+                "open requests " + queries.size(),
+                "sum by (pod) (%s) + sum by (pod) (%s)"
+                    .formatted(
+                        PromQl.selector(model.running().where(own)),
+                        PromQl.selector(model.waiting().where(own)))));
     queries.put(
         "cores", "sum by (pod) (rate(%s%s))".formatted(PromQl.selector(CPU.where(own)), CPU_RANGE));
     return queries;
@@ -78,10 +76,9 @@ public final class PrometheusPodLoads implements PodLoads, AutoCloseable {
 
   private static Map<String, Double> byPod(List<SampleSeries> series) {
     return series.stream()
-        .flatMap(
-            one ->
-                PrometheusAnswer.finite(List.of(one))
-                    .mapToObj(value -> Map.entry(one.label(POD), value)))
+        .flatMap(one ->
+            PrometheusAnswer.finite(List.of(one))
+                .mapToObj(value -> Map.entry(one.label(POD), value)))
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max));
   }
 

@@ -95,13 +95,12 @@ public final class PrometheusSignals
         .onFailure()
         .recoverWithItem(() -> conventions.known(target.app()))
         .flatMap(series -> ask(new Load(target, series, rhythms.spans(target.app())), warmUp, now))
-        .map(
-            answer -> {
-              if (Double.isNaN(answer.value(Signal.REQUEST_RATE.label()))) {
-                conventions.doubt(target.app());
-              }
-              return signals.reading(target, answer, now);
-            })
+        .map(answer -> {
+          if (Double.isNaN(answer.value(Signal.REQUEST_RATE.label()))) {
+            conventions.doubt(target.app());
+          }
+          return signals.reading(target, answer, now);
+        })
         .subscribeAsCompletionStage();
   }
 
@@ -136,13 +135,12 @@ public final class PrometheusSignals
         Optional.ofNullable(queries.of(target).get(signal))
             .map(query -> find(signal.label(), query + ofOneJob, now))
             .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
-            .map(
-                answer -> {
-                  double value = value(answer.series());
-                  return answer.whole() && value >= 0
-                      ? OptionalDouble.of(value)
-                      : OptionalDouble.empty();
-                })
+            .map(answer -> {
+              double value = value(answer.series());
+              return answer.whole() && value >= 0
+                  ? OptionalDouble.of(value)
+                  : OptionalDouble.empty();
+            })
             .subscribeAsCompletionStage();
     return scheduler.within(soon, read).exceptionally(late -> OptionalDouble.empty());
   }
@@ -200,27 +198,24 @@ public final class PrometheusSignals
 
   private Uni<UsageHistory> history(
       ScalingTarget target, Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
-    return background.run(
-        (slow, dialect) ->
-            ConventionFinder.within(slow, prometheus.assumedLoad(target), grid)
-                .flatMap(load -> rhythms.within(slow, load, grid))
-                .flatMap(
-                    load ->
-                        columns(
-                            slow,
-                            asked.apply(new SignalQueries(prometheus, load, settings, dialect)),
-                            grid)));
+    return background.run((slow, dialect) ->
+        ConventionFinder.within(slow, prometheus.assumedLoad(target), grid)
+            .flatMap(load -> rhythms.within(slow, load, grid))
+            .flatMap(load ->
+                columns(
+                    slow,
+                    asked.apply(new SignalQueries(prometheus, load, settings, dialect)),
+                    grid)));
   }
 
   private static Uni<UsageHistory> columns(
       QueryApi client, Map<Usage, String> asked, TimeGrid grid) {
     List<Uni<Map.Entry<Usage, List<SampleSeries>>>> answers =
         asked.entrySet().stream()
-            .map(
-                query ->
-                    client
-                        .range(List.of(query.getKey().label()), query.getValue(), grid)
-                        .map(answer -> Map.entry(query.getKey(), answer.requireWhole())))
+            .map(query ->
+                client
+                    .range(List.of(query.getKey().label()), query.getValue(), grid)
+                    .map(answer -> Map.entry(query.getKey(), answer.requireWhole())))
             .toList();
     return Uni.join()
         .all(answers)

@@ -37,9 +37,8 @@ public interface QueryApi extends AutoCloseable {
     /** Returns an item that comes a delay after each subscription. */
     Uni<Void> delay(Duration delay) {
       return Uni.createFrom()
-          .emitter(
-              item ->
-                  item.onTermination(scheduler.schedule(delay, () -> item.complete(null))::cancel));
+          .emitter(item ->
+              item.onTermination(scheduler.schedule(delay, () -> item.complete(null))::cancel));
     }
   }
 
@@ -59,10 +58,9 @@ public interface QueryApi extends AutoCloseable {
    */
   default Uni<PrometheusAnswer> samples(List<String> asked, String promQl, Instant at) {
     return Uni.createFrom()
-        .failure(
-            () ->
-                PrometheusClient.unusable(
-                    asked, "it does not send samples", QueryFailure.Kind.TURNED_DOWN));
+        .failure(() ->
+            PrometheusClient.unusable(
+                asked, "it does not send samples", QueryFailure.Kind.TURNED_DOWN));
   }
 
   /** Asks for named queries on a grid, in as few requests as their length allows. */

@@ -196,11 +196,10 @@ final class QueueColumns {
     return new QueueReading.Partition(
         String.join("/", gauge.labels(labels.subList(0, Math.max(0, labels.size() - 1)))),
         QueueCounters.movesOf(each(point -> offset[point] - passed.applyAsDouble(point)), grid),
-        each(
-            point ->
-                points.get(point)
-                    ? orZero(gauge.values()[point]) + passed.applyAsDouble(point)
-                    : Double.NaN),
+        each(point ->
+            points.get(point)
+                ? orZero(gauge.values()[point]) + passed.applyAsDouble(point)
+                : Double.NaN),
         held,
         none);
   }
@@ -269,33 +268,30 @@ final class QueueColumns {
     }
     int from = Math.max(0, grid.length() - 2);
     return Optional.of("no finished item is counted in " + queue.done().get(0).metric())
-        .filter(
-            why ->
-                partitions.stream()
-                    .flatMapToDouble(one -> Arrays.stream(one.done(), from, grid.length()))
-                    .noneMatch(Double::isFinite));
+        .filter(why ->
+            partitions.stream()
+                .flatMapToDouble(one -> Arrays.stream(one.done(), from, grid.length()))
+                .noneMatch(Double::isFinite));
   }
 
   private List<String> remarks() {
     return Stream.concat(
             queries.series().convention().naming().scopeLabels().stream(), Stream.of("cluster"))
         .distinct()
-        .flatMap(
-            label -> {
-              List<String> values =
-                  gauges.stream()
-                      .filter(this::isPresent)
-                      .map(one -> one.label(label))
-                      .distinct()
-                      .sorted()
-                      .toList();
-              return Stream.of(values)
-                  .filter(all -> all.size() > 1)
-                  .map(
-                      all ->
-                          "queues of this name add up whose %s is %s: choose one with load_matchers"
-                              .formatted(label, String.join(" or ", all)));
-            })
+        .flatMap(label -> {
+          List<String> values =
+              gauges.stream()
+                  .filter(this::isPresent)
+                  .map(one -> one.label(label))
+                  .distinct()
+                  .sorted()
+                  .toList();
+          return Stream.of(values)
+              .filter(all -> all.size() > 1)
+              .map(all ->
+                  "queues of this name add up whose %s is %s: choose one with load_matchers"
+                      .formatted(label, String.join(" or ", all)));
+        })
         .toList();
   }
 

@@ -30,12 +30,9 @@ record QueueCounters(double[] increases, double[] first, BitSet fell) {
       List<QueueSamples.Column> counters, List<String> copyLabels, TimeGrid grid) {
     QueueCounters sum = none(grid);
     withoutCopies(counters, copyLabels)
-        .forEach(
-            values ->
-                sum.add(
-                    values,
-                    grid,
-                    (before, now) -> now < before / 2 ? now : Math.max(0, now - before)));
+        .forEach(values ->
+            sum.add(
+                values, grid, (before, now) -> now < before / 2 ? now : Math.max(0, now - before)));
     return sum;
   }
 

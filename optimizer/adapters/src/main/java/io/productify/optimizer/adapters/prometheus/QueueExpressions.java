@@ -65,10 +65,8 @@ record QueueExpressions(SourceSeries series, QueueSeries queue) {
         .ifPresent(all -> queries.put(STARTED, ofTargets(last.apply(own(all)), List.of())));
     progress
         .active()
-        .ifPresent(
-            all ->
-                queries.put(
-                    ACTIVE, "max %s (%s > 0)".formatted(PromQl.by(worker()), last.apply(all))));
+        .ifPresent(all ->
+            queries.put(ACTIVE, "max %s (%s > 0)".formatted(PromQl.by(worker()), last.apply(all))));
     if (queue.misfiling().isPresent()) {
       queries.putAll(misfiled(queue.misfiling().get(), last));
     } else {
@@ -104,12 +102,11 @@ record QueueExpressions(SourceSeries series, QueueSeries queue) {
 
   private String done(Function<Selector, String> sample, List<String> labels) {
     return IntStream.range(0, queue.done().size())
-        .mapToObj(
-            number ->
-                PromQl.labelled(
-                    ofTargets(sample.apply(queue.done().get(number)), labels),
-                    COUNTER,
-                    Integer.toString(number)))
+        .mapToObj(number ->
+            PromQl.labelled(
+                ofTargets(sample.apply(queue.done().get(number)), labels),
+                COUNTER,
+                Integer.toString(number)))
         .collect(Collectors.joining(" or "));
   }
 
@@ -199,11 +196,10 @@ record QueueExpressions(SourceSeries series, QueueSeries queue) {
         : Grouping.NONE.sumOf(
             queue.done().stream()
                 .map(this::own)
-                .map(
-                    counter ->
-                        series.sum(
-                            "%1$s - (%2$s <= %1$s or 0 * %2$s)"
-                                .formatted(now.apply(counter), before.apply(counter))))
+                .map(counter ->
+                    series.sum(
+                        "%1$s - (%2$s <= %1$s or 0 * %2$s)"
+                            .formatted(now.apply(counter), before.apply(counter))))
                 .toList());
   }
 

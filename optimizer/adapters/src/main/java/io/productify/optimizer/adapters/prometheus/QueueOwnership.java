@@ -45,17 +45,16 @@ record QueueOwnership(QueueExpressions queries, QueueSamples samples) {
                         sent -> sent.label(queries.series().nameLabel()), Collectors.toSet())));
     Set<List<String>> workers = workers(own);
     return inScope(QueueExpressions.MISFILED)
-        .filter(
-            counter -> {
-              Set<String> queues = sentTo.getOrDefault(counter.labels(kind), Set.of());
-              if (queues.isEmpty()) {
-                return isOwn.test(misfiling.queue())
-                    || workers.contains(counter.labels(queries.worker()));
-              }
-              return queues.contains(misfiling.queue())
-                  ? isOwn.test(misfiling.queue())
-                  : queues.stream().anyMatch(isOwn);
-            });
+        .filter(counter -> {
+          Set<String> queues = sentTo.getOrDefault(counter.labels(kind), Set.of());
+          if (queues.isEmpty()) {
+            return isOwn.test(misfiling.queue())
+                || workers.contains(counter.labels(queries.worker()));
+          }
+          return queues.contains(misfiling.queue())
+              ? isOwn.test(misfiling.queue())
+              : queues.stream().anyMatch(isOwn);
+        });
   }
 
   List<QueueSamples.Column> arrivals() {

@@ -95,12 +95,11 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
     for (String name : expressions().steps(stepSeconds).keySet()) {
       queries.put(
           name,
-          first(
-              each ->
-                  Optional.ofNullable(
-                      written
-                          .computeIfAbsent(each.series(), any -> each.steps(stepSeconds))
-                          .get(name))));
+          first(each ->
+              Optional.ofNullable(
+                  written
+                      .computeIfAbsent(each.series(), any -> each.steps(stepSeconds))
+                      .get(name))));
     }
     return queries;
   }
@@ -117,11 +116,9 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
         .orElseThrow()
         .split(answer.with(byShared.getOrDefault(false, List.of())))
         .stream()
-        .map(
-            own ->
-                Optional.of(
-                        own.with(Stream.concat(own.series().stream(), shared.stream()).toList()))
-                    .filter(any -> !own.series().isEmpty()))
+        .map(own ->
+            Optional.of(own.with(Stream.concat(own.series().stream(), shared.stream()).toList()))
+                .filter(any -> !own.series().isEmpty()))
         .toList();
   }
 
@@ -136,10 +133,7 @@ record QueueQueries(SourceQueries source) implements LoadQueries {
   }
 
   private Optional<String> firstIfAny(Function<QueueExpressions, Optional<String>> query) {
-    return source.firstWithData(
-        each ->
-            each.convention()
-                .queue()
-                .flatMap(queue -> query.apply(new QueueExpressions(each, queue))));
+    return source.firstWithData(each ->
+        each.convention().queue().flatMap(queue -> query.apply(new QueueExpressions(each, queue))));
   }
 }

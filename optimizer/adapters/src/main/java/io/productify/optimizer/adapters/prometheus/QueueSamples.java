@@ -54,12 +54,11 @@ record QueueSamples(
   /** Returns the series that answer one of the joined queries. */
   List<Column> of(String query) {
     List<Column> found = new ArrayList<>();
-    series.forEach(
-        (labels, values) -> {
-          if (query.equals(labels.get(PromQl.SERIES))) {
-            found.add(new Column(labels, values));
-          }
-        });
+    series.forEach((labels, values) -> {
+      if (query.equals(labels.get(PromQl.SERIES))) {
+        found.add(new Column(labels, values));
+      }
+    });
     return found;
   }
 
@@ -97,14 +96,13 @@ record QueueSamples(
     int until = (int) Math.min(whole.length(), (long) shift + grid.length());
     if (from < until && !read.isEmpty()) {
       all.values().forEach(values -> Arrays.fill(values, from, until, Double.NaN));
-      series.forEach(
-          (labels, values) ->
-              System.arraycopy(
-                  values,
-                  from - shift,
-                  all.computeIfAbsent(labels, any -> missing(whole.length())),
-                  from,
-                  until - from));
+      series.forEach((labels, values) ->
+          System.arraycopy(
+              values,
+              from - shift,
+              all.computeIfAbsent(labels, any -> missing(whole.length())),
+              from,
+              until - from));
       IntStream.range(from, until).filter(point -> read.get(point - shift)).forEach(known::set);
     }
   }
@@ -113,10 +111,8 @@ record QueueSamples(
   Optional<TimeGrid> unread(TimeGrid other) {
     IntSummaryStatistics points =
         IntStream.range(0, other.length())
-            .filter(
-                point ->
-                    other.stepSeconds() != grid.stepSeconds()
-                        || !isRead(other.epochSecondAt(point)))
+            .filter(point ->
+                other.stepSeconds() != grid.stepSeconds() || !isRead(other.epochSecondAt(point)))
             .summaryStatistics();
     return points.getCount() == 0
         ? Optional.empty()

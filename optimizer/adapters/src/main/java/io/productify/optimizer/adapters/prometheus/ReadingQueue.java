@@ -64,16 +64,15 @@ final class ReadingQueue {
         .completionStage(this::permit)
         .onFailure(TimeoutException.class)
         .transform(this::tooLate)
-        .flatMap(
-            permitted -> {
-              AtomicLong start = new AtomicLong(scheduler.nanoTime());
-              return pause
-                  .get()
-                  .invoke(() -> start.set(scheduler.nanoTime()))
-                  .chain(() -> reading.get())
-                  .onTermination()
-                  .invoke(() -> restAfter(start.get()));
-            });
+        .flatMap(permitted -> {
+          AtomicLong start = new AtomicLong(scheduler.nanoTime());
+          return pause
+              .get()
+              .invoke(() -> start.set(scheduler.nanoTime()))
+              .chain(() -> reading.get())
+              .onTermination()
+              .invoke(() -> restAfter(start.get()));
+        });
   }
 
   /**
@@ -86,17 +85,16 @@ final class ReadingQueue {
     }
     CompletableFuture<T> done = new CompletableFuture<>();
     var unused =
-        work.whenComplete(
-            (result, failure) -> {
-              if (failure == null) {
-                done.complete(result);
-              } else {
-                done.completeExceptionally(failure);
-              }
-              for (int i = 0; i < places; i++) {
-                startNext();
-              }
-            });
+        work.whenComplete((result, failure) -> {
+          if (failure == null) {
+            done.complete(result);
+          } else {
+            done.completeExceptionally(failure);
+          }
+          for (int i = 0; i < places; i++) {
+            startNext();
+          }
+        });
     return done;
   }
 

@@ -96,12 +96,11 @@ record ReplicaCounts(ScalingTarget target, LoadQueries load, int span) {
     Stream<ScalingTarget> guessed =
         names()
             .filter(any -> identity.job().isEmpty() && identity.load().isPresent())
-            .map(
-                job ->
-                    ScalingTarget.of(
-                        target.group(),
-                        new Identity(job, identity.namespace(), job, Optional.empty(), List.of()),
-                        ""));
+            .map(job ->
+                ScalingTarget.of(
+                    target.group(),
+                    new Identity(job, identity.namespace(), job, Optional.empty(), List.of()),
+                    ""));
     return Stream.concat(guessed, Stream.of(target));
   }
 

@@ -68,18 +68,17 @@ record ReplicaQueries(CpuSeries series, RateSpans spans) {
   Map<String, Map<String, Replica.Size>> sizesOf(PrometheusAnswer answer) {
     Map<String, Map<String, Replica.Size>> sizes = new HashMap<>();
     byReplica(answer)
-        .forEach(
-            (name, own) ->
-                sizes.put(
-                    name,
-                    own.stream()
-                        .collect(
-                            Collectors.collectingAndThen(
-                                Collectors.groupingBy(
-                                    this::container,
-                                    Collectors.collectingAndThen(
-                                        Collectors.toList(), all -> size(answer.with(all)))),
-                                Map::copyOf))));
+        .forEach((name, own) ->
+            sizes.put(
+                name,
+                own.stream()
+                    .collect(
+                        Collectors.collectingAndThen(
+                            Collectors.groupingBy(
+                                this::container,
+                                Collectors.collectingAndThen(
+                                    Collectors.toList(), all -> size(answer.with(all)))),
+                            Map::copyOf))));
     return sizes;
   }
 
@@ -95,29 +94,26 @@ record ReplicaQueries(CpuSeries series, RateSpans spans) {
       PrometheusAnswer answer, TimeGrid grid, Map<String, Map<String, Replica.Size>> sizes) {
     List<ReplicaSeries> replicas = new ArrayList<>();
     byReplica(answer)
-        .forEach(
-            (name, all) -> {
-              PrometheusAnswer own = answer.with(all);
-              replicas.add(
-                  new ReplicaSeries(
-                      name,
-                      sharedLabels(all),
-                      own.series(USE).stream()
-                          .map(
-                              one ->
-                                  new ReplicaSeries.Run(
-                                      container(one), one.label("id"), one.onto(grid)))
-                          .toList(),
-                      highest(own.series(READY), grid),
-                      highest(own.series(DELETED), grid),
-                      own.series(RESTARTS).stream()
-                          .collect(
-                              Collectors.groupingBy(
-                                  this::container,
-                                  Collectors.collectingAndThen(
-                                      Collectors.toList(), copies -> highest(copies, grid)))),
-                      sizes.getOrDefault(name, Map.of())));
-            });
+        .forEach((name, all) -> {
+          PrometheusAnswer own = answer.with(all);
+          replicas.add(
+              new ReplicaSeries(
+                  name,
+                  sharedLabels(all),
+                  own.series(USE).stream()
+                      .map(one ->
+                          new ReplicaSeries.Run(container(one), one.label("id"), one.onto(grid)))
+                      .toList(),
+                  highest(own.series(READY), grid),
+                  highest(own.series(DELETED), grid),
+                  own.series(RESTARTS).stream()
+                      .collect(
+                          Collectors.groupingBy(
+                              this::container,
+                              Collectors.collectingAndThen(
+                                  Collectors.toList(), copies -> highest(copies, grid)))),
+                  sizes.getOrDefault(name, Map.of())));
+        });
     return replicas;
   }
 
@@ -134,21 +130,20 @@ record ReplicaQueries(CpuSeries series, RateSpans spans) {
     answer.series().stream()
         .filter(one -> !one.label(series.replicaLabel()).isEmpty())
         .collect(Collectors.groupingBy(one -> one.label(series.replicaLabel())))
-        .forEach(
-            (name, all) -> {
-              boolean several =
-                  all.stream()
-                          .map(one -> one.label(CLUSTER))
-                          .filter(cluster -> !cluster.isEmpty())
-                          .distinct()
-                          .count()
-                      > 1;
-              replicas.putAll(
-                  several
-                      ? all.stream()
-                          .collect(Collectors.groupingBy(one -> name + " " + one.label(CLUSTER)))
-                      : Map.of(name, all));
-            });
+        .forEach((name, all) -> {
+          boolean several =
+              all.stream()
+                      .map(one -> one.label(CLUSTER))
+                      .filter(cluster -> !cluster.isEmpty())
+                      .distinct()
+                      .count()
+                  > 1;
+          replicas.putAll(
+              several
+                  ? all.stream()
+                      .collect(Collectors.groupingBy(one -> name + " " + one.label(CLUSTER)))
+                  : Map.of(name, all));
+        });
     return replicas;
   }
 

@@ -76,9 +76,8 @@ final class ReplicaReader {
             ? part.part(-1 - ReplicaSeries.WARM_SECONDS / part.stepSeconds(), part.length())
             : part;
     return by.range(load.queries(Dialect.NEWEST).counterNames(), queries(load).points(), asked)
-        .call(
-            answer ->
-                readSizes(by, past || answer.series().isEmpty() ? List.of() : List.of(load), part))
+        .call(answer ->
+            readSizes(by, past || answer.series().isEmpty() ? List.of() : List.of(load), part))
         .map(answer -> window(load, answer, asked, part));
   }
 
@@ -95,10 +94,9 @@ final class ReplicaReader {
             Dialect.NEWEST,
             queries -> ((CpuQueries) queries).ofReplicas().sizes(),
             (names, named) -> by.instant(names, named, end))
-        .invoke(
-            answers ->
-                IntStream.range(0, due.size())
-                    .forEach(i -> keepSizes(due.get(i), answers.get(i), grid.endEpochSecond())))
+        .invoke(answers ->
+            IntStream.range(0, due.size())
+                .forEach(i -> keepSizes(due.get(i), answers.get(i), grid.endEpochSecond())))
         .replaceWithVoid();
   }
 
@@ -116,9 +114,8 @@ final class ReplicaReader {
     Kept kept = kept(load.target());
     Map<Series, double[]> columns =
         kept.roster.columns(queries(load).replicasOf(answer, asked, kept.sizes), asked);
-    columns.replaceAll(
-        (series, values) ->
-            Arrays.copyOfRange(values, values.length - part.length(), values.length));
+    columns.replaceAll((series, values) ->
+        Arrays.copyOfRange(values, values.length - part.length(), values.length));
     MetricsWindow window = new MetricsWindow(part, columns, answer.quality());
     kept.series = answer.series().size();
     if (window.median(Series.LIMIT_SHARE, 1).orElse(0.0) >= NEAR_THE_LIMIT) {

@@ -70,11 +70,10 @@ record ReplicaSizes(List<Double> cpuMhz, List<Double> memoryBytes, List<String> 
         Object allocation = one.label(ID).isEmpty() ? one : one.label(ID);
         PrometheusAnswer.finite(List.of(one))
             .filter(size -> size >= 0)
-            .forEach(
-                size ->
-                    tasks
-                        .computeIfAbsent(allocation, absent -> new HashMap<>())
-                        .put(one.label(MetricNames.TASK_LABEL), size));
+            .forEach(size ->
+                tasks
+                    .computeIfAbsent(allocation, absent -> new HashMap<>())
+                    .put(one.label(MetricNames.TASK_LABEL), size));
       }
     }
     return tasks.values().stream()

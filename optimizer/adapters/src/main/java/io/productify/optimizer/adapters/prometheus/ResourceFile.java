@@ -46,11 +46,10 @@ public final class ResourceFile {
 
   private static List<ResourceSeries> read(Map<?, ?> entries) {
     return entries.entrySet().stream()
-        .flatMap(
-            entry -> {
-              String id = String.valueOf(entry.getKey());
-              return within("resource " + id, () -> entry(id, entry.getValue()));
-            })
+        .flatMap(entry -> {
+          String id = String.valueOf(entry.getKey());
+          return within("resource " + id, () -> entry(id, entry.getValue()));
+        })
         .toList();
   }
 

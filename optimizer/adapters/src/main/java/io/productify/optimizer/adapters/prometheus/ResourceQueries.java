@@ -123,13 +123,12 @@ final class ResourceQueries {
 
   /** A pod that starts or ends is scraped too, and its idle workers would lower the mean. */
   private String serving(String ofReplicas) {
-    return pods.map(
-            series ->
-                "%s unless on (namespace,pod) (%s or %s)"
-                    .formatted(
-                        ofReplicas,
-                        series.readiness(ready -> ready + " == 0").orElseThrow(),
-                        series.deleted().orElseThrow()))
+    return pods.map(series ->
+            "%s unless on (namespace,pod) (%s or %s)"
+                .formatted(
+                    ofReplicas,
+                    series.readiness(ready -> ready + " == 0").orElseThrow(),
+                    series.deleted().orElseThrow()))
         .orElse(ofReplicas);
   }
 

@@ -107,18 +107,16 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
             new ResourceQueries(settings.series(), List.of(any))
                 .search(all, new Grouping(NAME_LABELS)),
             now)
-        .map(
-            answer ->
-                NAME_LABELS.stream()
-                    .flatMap(
-                        label ->
-                            answer.series().stream()
-                                .map(series -> series.label(label))
-                                .filter(value -> !value.isEmpty())
-                                .distinct()
-                                .sorted()
-                                .map(value -> new LabelMatcher(label, "=", value)))
-                    .toList());
+        .map(answer ->
+            NAME_LABELS.stream()
+                .flatMap(label ->
+                    answer.series().stream()
+                        .map(series -> series.label(label))
+                        .filter(value -> !value.isEmpty())
+                        .distinct()
+                        .sorted()
+                        .map(value -> new LabelMatcher(label, "=", value)))
+                .toList());
   }
 
   private Uni<List<ResourceUse>> first(List<OwnSeries> ways, TimeGrid grid) {
@@ -127,11 +125,10 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
     }
     OwnSeries own = ways.get(0);
     return exported(new Question(own, settings.series().resources(), grid, true))
-        .flatMap(
-            resources ->
-                resources.isEmpty()
-                    ? first(ways.subList(1, ways.size()), grid)
-                    : use(new Question(own, resources, grid, false)));
+        .flatMap(resources ->
+            resources.isEmpty()
+                ? first(ways.subList(1, ways.size()), grid)
+                : use(new Question(own, resources, grid, false)));
   }
 
   /** After a failed search the last result stays, and the search is soon repeated. */
@@ -164,12 +161,11 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
 
   private Uni<List<ResourceUse>> use(Question question) {
     return answer(uses, question.grid().endEpochSecond(), question)
-        .map(
-            answer ->
-                answer.stream()
-                    .flatMap(own -> question.resources().stream().map(it -> use(question, it, own)))
-                    .filter(use -> Arrays.stream(use.busy()).anyMatch(Double::isFinite))
-                    .toList());
+        .map(answer ->
+            answer.stream()
+                .flatMap(own -> question.resources().stream().map(it -> use(question, it, own)))
+                .filter(use -> Arrays.stream(use.busy()).anyMatch(Double::isFinite))
+                .toList());
   }
 
   private ResourceUse use(Question question, ResourceSeries resource, PrometheusAnswer answer) {
@@ -201,32 +197,30 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
       Batches<Question, PrometheusAnswer> batches, long step, Question question) {
     return Uni.createFrom()
         .completionStage(() -> batches.read(question.own().key(), step, question))
-        .flatMap(
-            batched ->
-                batched.isPresent() || ofLoads.hasBacklog() || queue.hasBacklog()
-                    ? Uni.createFrom().item(batched)
-                    : ask(List.of(question)).map(alone -> Optional.of(alone.get(0))));
+        .flatMap(batched ->
+            batched.isPresent() || ofLoads.hasBacklog() || queue.hasBacklog()
+                ? Uni.createFrom().item(batched)
+                : ask(List.of(question)).map(alone -> Optional.of(alone.get(0))));
   }
 
   private Uni<List<PrometheusAnswer>> ask(List<Question> batch) {
     Question first = batch.get(0);
     List<String> asked = metrics(first.resources());
-    return queue.run(
-        () ->
-            ListQuery.send(
-                batch.stream().map(Question::own).toList(),
-                part -> {
-                  ResourceQueries queries = new ResourceQueries(settings.series(), part);
-                  return first.searching()
-                      ? queries.search(first.resources())
-                      : queries.use(first.resources());
-                },
-                named ->
-                    (first.searching()
-                            ? client.instant(asked, named, first.end())
-                            : client.range(asked, named, first.grid()))
-                        .invoke(answered::incrementAndGet)
-                        .invoke(PrometheusAnswer::requireWhole)));
+    return queue.run(() ->
+        ListQuery.send(
+            batch.stream().map(Question::own).toList(),
+            part -> {
+              ResourceQueries queries = new ResourceQueries(settings.series(), part);
+              return first.searching()
+                  ? queries.search(first.resources())
+                  : queries.use(first.resources());
+            },
+            named ->
+                (first.searching()
+                        ? client.instant(asked, named, first.end())
+                        : client.range(asked, named, first.grid()))
+                    .invoke(answered::incrementAndGet)
+                    .invoke(PrometheusAnswer::requireWhole)));
   }
 
   private static List<String> metrics(List<ResourceSeries> resources) {

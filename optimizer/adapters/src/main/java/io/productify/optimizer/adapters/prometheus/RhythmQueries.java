@@ -67,12 +67,10 @@ record RhythmQueries(
     // A new series fills only a short range, which then bounds the interval from above.
     Map<String, String> ranges = new TreeMap<>(Map.of("600", byCount.apply(counter)));
     Stream.of("60", "10")
-        .forEach(
-            seconds ->
-                ranges.put(
-                    seconds,
-                    "%s / (%s - 1)"
-                        .formatted(seconds, mostSamples(counter, seconds + "s", grouping))));
+        .forEach(seconds ->
+            ranges.put(
+                seconds,
+                "%s / (%s - 1)".formatted(seconds, mostSamples(counter, seconds + "s", grouping))));
     String last = "idelta(%1$s) / irate(%1$s) > 0".formatted(range);
     String ofOld =
         "%s <= 750 / count_over_time(%s) and %s offset 10m"

@@ -82,11 +82,10 @@ final class Rhythms {
     return read(
         client,
         batch.stream()
-            .filter(
-                load ->
-                    Optional.ofNullable(found.get(load.app()))
-                        .map(known -> known.expiry().isNear(now))
-                        .orElse(true))
+            .filter(load ->
+                Optional.ofNullable(found.get(load.app()))
+                    .map(known -> known.expiry().isNear(now))
+                    .orElse(true))
             .toList(),
         now);
   }
@@ -109,11 +108,10 @@ final class Rhythms {
     Instant end = Instant.ofEpochSecond(history.endEpochSecond());
     Instant middle = Instant.ofEpochSecond(history.epochSecondAt(history.length() / 2));
     return first(client, one, end)
-        .flatMap(
-            answers ->
-                RhythmQueries.scrapeSeconds(answers.get(0)).isPresent()
-                    ? learn(client, one, answers, end)
-                    : read(client, one, middle));
+        .flatMap(answers ->
+            RhythmQueries.scrapeSeconds(answers.get(0)).isPresent()
+                ? learn(client, one, answers, end)
+                : read(client, one, middle));
   }
 
   private Uni<Void> read(QueryApi client, List<Load> loads, Instant now) {
@@ -161,22 +159,20 @@ final class Rhythms {
             client.dialect(),
             load -> RhythmQueries.of(load).second(),
             (asked, named) -> client.range(asked, named, grid))
-        .invoke(
-            answers -> {
-              for (int i = 0; i < loads.size(); i++) {
-                String app = loads.get(i).app();
-                FlushPeriod.of(answers.get(i).series(), grid)
-                    .ifPresent(
-                        seconds ->
-                            found.computeIfPresent(
-                                app,
-                                (key, old) ->
-                                    new Found(
-                                        old.spans().flushedEvery(seconds),
-                                        old.expiry(),
-                                        old.shownSeconds())));
-              }
-            })
+        .invoke(answers -> {
+          for (int i = 0; i < loads.size(); i++) {
+            String app = loads.get(i).app();
+            FlushPeriod.of(answers.get(i).series(), grid)
+                .ifPresent(seconds ->
+                    found.computeIfPresent(
+                        app,
+                        (key, old) ->
+                            new Found(
+                                old.spans().flushedEvery(seconds),
+                                old.expiry(),
+                                old.shownSeconds())));
+          }
+        })
         .replaceWithVoid()
         .onFailure()
         .invoke(() -> loads.forEach(load -> doubt(load.app())))

@@ -50,13 +50,12 @@ record SampleQueries(SourceQueries load) {
    */
   List<List<Selector>> ofReporters() {
     return load.settings().showingReporters(load.target().identity(), requests()).stream()
-        .map(
-            wider ->
-                Stream.concat(
-                        Stream.of(requests()),
-                        requests().beyond(wider).orElseThrow().stream()
-                            .map(matcher -> wider.where(List.of(matcher.negated()))))
-                    .toList())
+        .map(wider ->
+            Stream.concat(
+                    Stream.of(requests()),
+                    requests().beyond(wider).orElseThrow().stream()
+                        .map(matcher -> wider.where(List.of(matcher.negated()))))
+                .toList())
         .toList();
   }
 

@@ -102,17 +102,16 @@ final class SampleReader {
       return Uni.createFrom().item(new SampledBatch(loads, Map.of(), wanted.dialect()));
     }
     return probe(first.counterNames(), wanted.grid().endEpochSecond())
-        .flatMap(
-            samples -> {
-              Map<Load, Answers> read = new ConcurrentHashMap<>();
-              Uni<Map<Load, Answers>> all = Uni.createFrom().item(read);
-              if (samples == 1 || samples == 2) {
-                for (Part part : parts(loads, wanted)) {
-                  all = all.call(() -> read(part, samples == 2).invoke(read::putAll));
-                }
-              }
-              return all;
-            })
+        .flatMap(samples -> {
+          Map<Load, Answers> read = new ConcurrentHashMap<>();
+          Uni<Map<Load, Answers>> all = Uni.createFrom().item(read);
+          if (samples == 1 || samples == 2) {
+            for (Part part : parts(loads, wanted)) {
+              all = all.call(() -> read(part, samples == 2).invoke(read::putAll));
+            }
+          }
+          return all;
+        })
         .map(read -> new SampledBatch(loads, read, wanted.dialect()));
   }
 

@@ -39,10 +39,8 @@ record SampledBatch(List<Load> loads, Map<Load, SampledLoad.Answers> sampled, Di
           .add(load);
     }
     List<Uni<List<Optional<PrometheusAnswer>>>> asked = new ArrayList<>();
-    byNames.forEach(
-        (names, some) ->
-            asked.add(
-                SteadyFirst.send(some, dialect, write.andThen(all -> all.without(names)), ask)));
+    byNames.forEach((names, some) ->
+        asked.add(SteadyFirst.send(some, dialect, write.andThen(all -> all.without(names)), ask)));
     List<Load> order = byNames.values().stream().flatMap(List::stream).toList();
     return Uni.join()
         .all(asked)
@@ -50,15 +48,13 @@ record SampledBatch(List<Load> loads, Map<Load, SampledLoad.Answers> sampled, Di
         .onFailure()
         .transform(PrometheusClient::joined)
         .map(groups -> groups.stream().flatMap(List::stream).toList())
-        .map(
-            answers ->
-                loads.stream()
-                    .map(
-                        load ->
-                            answers
-                                .get(order.indexOf(load))
-                                .map(rest -> joined(Optional.ofNullable(derived.get(load)), rest)))
-                    .toList());
+        .map(answers ->
+            loads.stream()
+                .map(load ->
+                    answers
+                        .get(order.indexOf(load))
+                        .map(rest -> joined(Optional.ofNullable(derived.get(load)), rest)))
+                .toList());
   }
 
   private static PrometheusAnswer joined(Optional<Derived> derived, PrometheusAnswer rest) {

@@ -72,10 +72,8 @@ record SampledLoad(
         Set.copyOf(columns.keySet()),
         columns.entrySet().stream()
             .filter(column -> Arrays.stream(column.getValue()).anyMatch(Double::isFinite))
-            .map(
-                column ->
-                    new SampleSeries(Map.of(), times, column.getValue())
-                        .answering(column.getKey())));
+            .map(column ->
+                new SampleSeries(Map.of(), times, column.getValue()).answering(column.getKey())));
   }
 
   private Map<String, double[]> responseTimes(int unitsPerSecond, TimeGrid grid) {
@@ -170,13 +168,12 @@ record SampledLoad(
         derived(
             Set.of(OutcomeQueries.NEWEST_REQUESTS),
             byStatus.entrySet().stream()
-                .map(
-                    status ->
-                        new SampleSeries(
-                                status.getKey(),
-                                new double[] {(double) end},
-                                total.apply(status.getValue()))
-                            .answering(OutcomeQueries.NEWEST_REQUESTS))));
+                .map(status ->
+                    new SampleSeries(
+                            status.getKey(),
+                            new double[] {(double) end},
+                            total.apply(status.getValue()))
+                        .answering(OutcomeQueries.NEWEST_REQUESTS))));
   }
 
   /** Tells whether the counters are still scraped in the known interval, and do not rest. */
@@ -273,12 +270,11 @@ record SampledLoad(
   private static List<SampleSeries> columns(
       List<SampleSeries> series, AtPoint function, TimeGrid grid) {
     return series.stream()
-        .map(
-            one -> {
-              double[] column = new double[grid.length()];
-              Arrays.setAll(column, i -> function.applyAsDouble(one, grid.epochSecondAt(i)));
-              return new SampleSeries(one.labels(), new double[0], column);
-            })
+        .map(one -> {
+          double[] column = new double[grid.length()];
+          Arrays.setAll(column, i -> function.applyAsDouble(one, grid.epochSecondAt(i)));
+          return new SampleSeries(one.labels(), new double[0], column);
+        })
         .toList();
   }
 

@@ -121,14 +121,13 @@ record ScrapedLoad(MetricsWindow window, int[] reporters) {
     double[] others = SampleSeries.sum(answer.series(OfferedLoad.WITHOUT_WORK), grid());
     return window
         .column(Series.RESPONSE_TIME)
-        .map(
-            seconds -> {
-              for (int i = 0; i < seconds.length; i++) {
-                double accepted = rates[i] + (others[i] > 0 ? others[i] : 0);
-                seconds[i] *= timed[i] > accepted ? timed[i] / accepted : 1;
-              }
-              return new ScrapedLoad(window.with(Series.RESPONSE_TIME, seconds), reporters);
-            })
+        .map(seconds -> {
+          for (int i = 0; i < seconds.length; i++) {
+            double accepted = rates[i] + (others[i] > 0 ? others[i] : 0);
+            seconds[i] *= timed[i] > accepted ? timed[i] / accepted : 1;
+          }
+          return new ScrapedLoad(window.with(Series.RESPONSE_TIME, seconds), reporters);
+        })
         .orElse(this);
   }
 

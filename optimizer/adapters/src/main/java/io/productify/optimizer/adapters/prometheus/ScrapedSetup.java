@@ -34,17 +34,16 @@ public record ScrapedSetup(Set<String> namespaces, boolean hasOptimizer, Set<Str
             client.instant(List.of(JOBS), "count by (namespace) (%s)".formatted(jobs), now),
             client.instant(List.of(OPTIMIZER), "count(%s)".formatted(OPTIMIZER), now),
             client.instant(List.of(DUE), "count by (group, app) (%s > time())".formatted(DUE), now))
-        .with(
-            (namespaces, optimizers, due) ->
-                new ScrapedSetup(
-                    namespaces.series().stream()
-                        .map(one -> one.label("namespace"))
-                        .filter(name -> !name.isEmpty())
-                        .collect(Collectors.toSet()),
-                    !optimizers.series().isEmpty(),
-                    due.series().stream()
-                        .map(one -> one.label("group") + "/" + one.label("app"))
-                        .collect(Collectors.toSet())))
+        .with((namespaces, optimizers, due) ->
+            new ScrapedSetup(
+                namespaces.series().stream()
+                    .map(one -> one.label("namespace"))
+                    .filter(name -> !name.isEmpty())
+                    .collect(Collectors.toSet()),
+                !optimizers.series().isEmpty(),
+                due.series().stream()
+                    .map(one -> one.label("group") + "/" + one.label("app"))
+                    .collect(Collectors.toSet())))
         .onTermination()
         .invoke(client::close)
         .subscribeAsCompletionStage();

@@ -124,9 +124,8 @@ public record SeriesSettings(
     namespaceLabel
         .filter(label -> !identity.namespace().isEmpty())
         .filter(label -> all.stream().noneMatch(matcher -> matcher.label().equals(label)))
-        .ifPresent(
-            label ->
-                all.add(new LabelMatcher(label, "=~", PromQl.literal(identity.namespace()) + "|")));
+        .ifPresent(label ->
+            all.add(new LabelMatcher(label, "=~", PromQl.literal(identity.namespace()) + "|")));
     return all;
   }
 

@@ -82,9 +82,8 @@ final class SignalQueries {
     Map<Signal, String> signals = of(target);
     signals.putAll(new AllocationQueries(settings, target, rateWindowSeconds).cpuOfAll());
     Map<Usage, String> queries = new EnumMap<>(Usage.class);
-    USAGE_SIGNALS.forEach(
-        (usage, signal) ->
-            Optional.ofNullable(signals.get(signal)).ifPresent(query -> queries.put(usage, query)));
+    USAGE_SIGNALS.forEach((usage, signal) ->
+        Optional.ofNullable(signals.get(signal)).ifPresent(query -> queries.put(usage, query)));
     Optional<String> running = summary(SignalSeries.RUNNING, target);
     running.ifPresent(query -> queries.put(Usage.RUNNING, query));
     // Without one of the three metrics the sum would be too low.
@@ -111,10 +110,8 @@ final class SignalQueries {
     return Optional.of(load(target))
         .filter(load -> !load.isCountedByProxy())
         .flatMap(load -> load.ofCounters(PromQl::selector))
-        .map(
-            requests ->
-                "count(sum by (%s) (%s)%s)"
-                    .formatted(MetricNames.INSTANCE_LABEL, requests, condition));
+        .map(requests ->
+            "count(sum by (%s) (%s)%s)".formatted(MetricNames.INSTANCE_LABEL, requests, condition));
   }
 
   /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */
@@ -183,15 +180,11 @@ final class SignalQueries {
   static Map<Usage, String> badShares(LoadQueries load, int span) {
     Map<Usage, String> queries = new EnumMap<>(Usage.class);
     load.errorRate(span)
-        .ifPresent(
-            errors ->
-                queries.put(
-                    Usage.FAILED_SHARE, "%s / %s".formatted(errors, load.requestRate(span))));
+        .ifPresent(errors ->
+            queries.put(Usage.FAILED_SHARE, "%s / %s".formatted(errors, load.requestRate(span))));
     load.refusedOrAbandonedRate(span)
-        .ifPresent(
-            rate ->
-                queries.put(
-                    Usage.UNANSWERED_SHARE, "%s / %s".formatted(rate, load.rateOfAll(span))));
+        .ifPresent(rate ->
+            queries.put(Usage.UNANSWERED_SHARE, "%s / %s".formatted(rate, load.rateOfAll(span))));
     return queries;
   }
 
@@ -221,20 +214,18 @@ final class SignalQueries {
     return settings
         .nameOf(SignalSeries.FREE_CPU)
         .filter(name -> nomad.knowsGroup())
-        .flatMap(
-            freeCpu ->
-                settings
-                    .nameOf(SignalSeries.FREE_MEMORY)
-                    .map(
-                        freeMemory ->
-                            "sum(floor(%1$s <= %2$s or %2$s) and on (node_pool) (%3$s and on (instance) %4$s))"
-                                .formatted(
-                                    fitting.formatted(freeCpu, cpu),
-                                    fitting.formatted(
-                                        "2^20 * " + freeMemory,
-                                        nomad.ofGroup(MetricNames.ALLOCS_MEMORY_ALLOCATED)),
-                                    freeCpu,
-                                    cpu)));
+        .flatMap(freeCpu ->
+            settings
+                .nameOf(SignalSeries.FREE_MEMORY)
+                .map(freeMemory ->
+                    "sum(floor(%1$s <= %2$s or %2$s) and on (node_pool) (%3$s and on (instance) %4$s))"
+                        .formatted(
+                            fitting.formatted(freeCpu, cpu),
+                            fitting.formatted(
+                                "2^20 * " + freeMemory,
+                                nomad.ofGroup(MetricNames.ALLOCS_MEMORY_ALLOCATED)),
+                            freeCpu,
+                            cpu)));
   }
 
   private void group(Map<Signal, String> queries, ScalingTarget target) {
@@ -281,11 +272,10 @@ final class SignalQueries {
         .map(name -> "sum(%s)".formatted(PromQl.selector(own(name, target))))
         .ifPresent(query -> queries.put(Signal.CONNECTIONS, query));
     load.errorRate(span)
-        .or(
-            () ->
-                settings
-                    .nameOf(SignalSeries.ERRORS)
-                    .map(name -> "sum(%s)".formatted(rates.of(own(name, target), span))))
+        .or(() ->
+            settings
+                .nameOf(SignalSeries.ERRORS)
+                .map(name -> "sum(%s)".formatted(rates.of(own(name, target), span))))
         .ifPresent(query -> queries.put(Signal.ERROR_RATE, query));
   }
 

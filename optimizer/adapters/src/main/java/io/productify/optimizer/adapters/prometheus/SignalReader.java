@@ -83,18 +83,16 @@ final class SignalReader {
     return client
         .instant(asked, queries, now)
         .onFailure(failure -> QueryFailure.isTooMuch(failure) && client.dialect().equals(assumed))
-        .recoverWithUni(
-            refusal ->
-                Uni.join()
-                    .all(queries.entrySet().stream().map(one -> alone(client, one, now)).toList())
-                    .andFailFast()
-                    // A store that found the whole too long names its dialect only now.
-                    .call(
-                        () ->
-                            client.dialect().equals(assumed)
-                                ? Uni.createFrom().voidItem()
-                                : Uni.createFrom().failure(refusal))
-                    .map(answers -> PrometheusAnswer.joined(asked, answers)));
+        .recoverWithUni(refusal ->
+            Uni.join()
+                .all(queries.entrySet().stream().map(one -> alone(client, one, now)).toList())
+                .andFailFast()
+                // A store that found the whole too long names its dialect only now.
+                .call(() ->
+                    client.dialect().equals(assumed)
+                        ? Uni.createFrom().voidItem()
+                        : Uni.createFrom().failure(refusal))
+                .map(answers -> PrometheusAnswer.joined(asked, answers)));
   }
 
   private Uni<PrometheusAnswer> alone(
@@ -108,9 +106,8 @@ final class SignalReader {
   Uni<PrometheusAnswer> orNothing(String name, Uni<PrometheusAnswer> query) {
     return query
         .onFailure()
-        .invoke(
-            failure ->
-                log.warn("signal " + name, name + " cannot be read: " + failure.getMessage()))
+        .invoke(failure ->
+            log.warn("signal " + name, name + " cannot be read: " + failure.getMessage()))
         .onFailure()
         .recoverWithItem(PrometheusAnswer.NONE);
   }

@@ -45,32 +45,25 @@ record SlowShareQueries(SourceQueries load, String prefix, double latencySeconds
         load.grouping()
             .by(Stream.concat(Stream.of(BOUND), PromQl.REPORTER_LABELS.stream()).toList());
     Map<String, String> queries = new LinkedHashMap<>();
-    load.ofHistogram(
-            (series, time) ->
-                PromQl.labelled(
-                    "sum %s (%s)".formatted(grouping, rate.apply(series.part("_bucket"))),
-                    UNITS,
-                    Integer.toString(time.unitsPerSecond())))
+    load.ofHistogram((series, time) ->
+            PromQl.labelled(
+                "sum %s (%s)".formatted(grouping, rate.apply(series.part("_bucket"))),
+                UNITS,
+                Integer.toString(time.unitsPerSecond())))
         .ifPresent(query -> queries.put(prefix + BUCKETS, query));
-    load.ofHistogram(
-            (series, time) ->
-                "%s / %s / %d"
-                    .formatted(
-                        load.grouping().sum(rate.apply(series.part("_sum"))),
-                        load.grouping().sum(rate.apply(series.part("_count"))),
-                        time.unitsPerSecond()))
+    load.ofHistogram((series, time) ->
+            "%s / %s / %d"
+                .formatted(
+                    load.grouping().sum(rate.apply(series.part("_sum"))),
+                    load.grouping().sum(rate.apply(series.part("_count"))),
+                    time.unitsPerSecond()))
         .ifPresent(query -> queries.put(prefix + MEAN, query));
-    load.ofHistogram(
-            (series, time) ->
-                Stream.of(span, lateSpan)
-                    .map(
-                        range ->
-                            PromQl.nativeShareAbove(
-                                series,
-                                latencySeconds * time.unitsPerSecond(),
-                                range,
-                                load.grouping()))
-                    .collect(Collectors.joining(" or ")))
+    load.ofHistogram((series, time) ->
+            Stream.of(span, lateSpan)
+                .map(range ->
+                    PromQl.nativeShareAbove(
+                        series, latencySeconds * time.unitsPerSecond(), range, load.grouping()))
+                .collect(Collectors.joining(" or ")))
         .filter(any -> load.dialect().nativeHistograms())
         .ifPresent(query -> queries.put(prefix + NATIVE, query));
     return queries;
@@ -86,10 +79,9 @@ record SlowShareQueries(SourceQueries load, String prefix, double latencySeconds
               reporter -> new TreeMap<>());
       // Two spellings of a bound, such as 1 and 1.0, are in different series.
       bound(bucket)
-          .ifPresent(
-              bound ->
-                  PrometheusAnswer.finite(List.of(bucket))
-                      .forEach(rate -> within.merge(bound, rate, Double::sum)));
+          .ifPresent(bound ->
+              PrometheusAnswer.finite(List.of(bucket))
+                  .forEach(rate -> within.merge(bound, rate, Double::sum)));
     }
     histograms.values().removeIf(within -> !within.containsKey(Double.POSITIVE_INFINITY));
     for (TreeMap<Double, Double> within : histograms.values()) {

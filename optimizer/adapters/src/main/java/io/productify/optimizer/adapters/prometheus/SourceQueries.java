@@ -78,21 +78,20 @@ final class SourceQueries implements LoadQueries {
     return convention
         .naming()
         .eachLabel()
-        .map(
-            naming -> {
-              String label = naming.labels().get(0);
-              boolean ofService =
-                  label.equals(Naming.EXPORTED + "service")
-                      || (source.perReplica() && naming.serviceIsName());
-              ScrapeTargets scraped =
-                  ofService ? ScrapeTargets.ANY.behindServices() : ScrapeTargets.ANY;
-              return new SourceSeries(
-                  convention.with(naming),
-                  Members.of(targets.stream().map(target -> matchers(target, naming)).toList()),
-                  scraped.namedBy(label),
-                  rates,
-                  target().refusalsApart());
-            });
+        .map(naming -> {
+          String label = naming.labels().get(0);
+          boolean ofService =
+              label.equals(Naming.EXPORTED + "service")
+                  || (source.perReplica() && naming.serviceIsName());
+          ScrapeTargets scraped =
+              ofService ? ScrapeTargets.ANY.behindServices() : ScrapeTargets.ANY;
+          return new SourceSeries(
+              convention.with(naming),
+              Members.of(targets.stream().map(target -> matchers(target, naming)).toList()),
+              scraped.namedBy(label),
+              rates,
+              target().refusalsApart());
+        });
   }
 
   private List<LabelMatcher> matchers(ScalingTarget target, Naming naming) {
@@ -108,11 +107,10 @@ final class SourceQueries implements LoadQueries {
   @Override
   public Optional<Members> members() {
     return Optional.of(candidates.get(0))
-        .filter(
-            only ->
-                candidates.size() == 1
-                    && only.endings().callers().stream()
-                        .allMatch(caller -> caller.naming().labels().size() == 1))
+        .filter(only ->
+            candidates.size() == 1
+                && only.endings().callers().stream()
+                    .allMatch(caller -> caller.naming().labels().size() == 1))
         .map(SourceSeries::members);
   }
 
@@ -193,86 +191,72 @@ final class SourceQueries implements LoadQueries {
 
   @Override
   public Optional<String> secondsWithoutWork(int span) {
-    return firstWithData(
-        each ->
-            each.histogram()
-                .flatMap(
-                    time ->
-                        Stream.of("_sum", "_count")
-                            .flatMap(
-                                part ->
-                                    each
-                                        .ofTargets(
-                                            time.series().get(0).part(part),
-                                            each.withoutWork(),
-                                            series -> rates.of(series, span))
-                                        .stream())
-                            .map(each.grouping()::sum)
-                            .reduce("%s / %s"::formatted)
-                            .map(mean -> inSeconds(mean, time))));
+    return firstWithData(each ->
+        each.histogram()
+            .flatMap(time ->
+                Stream.of("_sum", "_count")
+                    .flatMap(part ->
+                        each
+                            .ofTargets(
+                                time.series().get(0).part(part),
+                                each.withoutWork(),
+                                series -> rates.of(series, span))
+                            .stream())
+                    .map(each.grouping()::sum)
+                    .reduce("%s / %s"::formatted)
+                    .map(mean -> inSeconds(mean, time))));
   }
 
   @Override
   public Optional<String> unanswered(Function<Selector, String> rate) {
-    return firstWithData(
-        each -> {
-          Function<Selector, String> total = counter -> each.sum(rate.apply(counter));
-          return Optional.of(each.arrivals(total))
-              .filter(parts -> !parts.isEmpty())
-              .map(
-                  parts ->
-                      "%s - %s > 0"
-                          .formatted(each.grouping().sumOf(parts), total.apply(each.requests())));
-        });
+    return firstWithData(each -> {
+      Function<Selector, String> total = counter -> each.sum(rate.apply(counter));
+      return Optional.of(each.arrivals(total))
+          .filter(parts -> !parts.isEmpty())
+          .map(parts ->
+              "%s - %s > 0".formatted(each.grouping().sumOf(parts), total.apply(each.requests())));
+    });
   }
 
   /** A counter of errors appears with the first error, so requests without one mean none. */
   @Override
   public Optional<String> errorRate(int span) {
-    return sum(
-        each ->
-            each.ofTargets(each.endings().errors(), series -> rates.of(series, span))
-                .filter(any -> each.countsErrors())
-                .map(
-                    errors ->
-                        "%s or 0 * %s"
-                            .formatted(errors, each.ofTargets(rates.of(each.requests(), span)))));
+    return sum(each ->
+        each.ofTargets(each.endings().errors(), series -> rates.of(series, span))
+            .filter(any -> each.countsErrors())
+            .map(errors ->
+                "%s or 0 * %s".formatted(errors, each.ofTargets(rates.of(each.requests(), span)))));
   }
 
   @Override
   public Optional<String> refusedOrAbandonedRate(int span) {
-    return sum(
-        each ->
-            each.ofTargets(
-                    Stream.concat(
-                            each.refused().stream()
-                                .map(status -> each.convention().requests().where(List.of(status))),
-                            each.endings().abandoned().stream())
-                        .toList(),
-                    series -> rates.of(series, span))
-                .filter(any -> each.countsErrors()));
+    return sum(each ->
+        each.ofTargets(
+                Stream.concat(
+                        each.refused().stream()
+                            .map(status -> each.convention().requests().where(List.of(status))),
+                        each.endings().abandoned().stream())
+                    .toList(),
+                series -> rates.of(series, span))
+            .filter(any -> each.countsErrors()));
   }
 
   @Override
   public Optional<String> latency(int span, double percent) {
-    return ofHistogram(
-        (series, time) ->
-            inSeconds(
-                PromQl.latency(series.part("_bucket"), percent / 100, span, dialect()), time));
+    return ofHistogram((series, time) ->
+        inSeconds(PromQl.latency(series.part("_bucket"), percent / 100, span, dialect()), time));
   }
 
   @Override
   public Optional<String> latencyFloor(int span, double percent) {
-    return ofHistogram(
-        (series, time) ->
-            inSeconds(PromQl.latencyFloor(series.part("_bucket"), percent / 100, span), time));
+    return ofHistogram((series, time) ->
+        inSeconds(PromQl.latencyFloor(series.part("_bucket"), percent / 100, span), time));
   }
 
   @Override
   public Optional<String> latencyBuckets(int span) {
-    return ofHistogram(
-        (series, time) ->
-            SlowShareQueries.summed(series.part("_bucket"), time.unitsPerSecond(), span));
+    return ofHistogram((series, time) ->
+        SlowShareQueries.summed(series.part("_bucket"), time.unitsPerSecond(), span));
   }
 
   /** Returns a query of the histogram of the load; empty without one. */
@@ -288,20 +272,17 @@ final class SourceQueries implements LoadQueries {
 
   @Override
   public Optional<String> ready(String ofProxies) {
-    return firstWithData(
-        each ->
-            each.convention()
-                .ready()
-                .map(
-                    gauge ->
-                        "%s(%s)"
-                            .formatted(
-                                ofProxies,
-                                each.targets()
-                                    .sumBy(
-                                        PromQl.REPORTER_LABELS,
-                                        PromQl.selector(
-                                            gauge.where(each.matchers().subList(0, 1)))))));
+    return firstWithData(each ->
+        each.convention()
+            .ready()
+            .map(gauge ->
+                "%s(%s)"
+                    .formatted(
+                        ofProxies,
+                        each.targets()
+                            .sumBy(
+                                PromQl.REPORTER_LABELS,
+                                PromQl.selector(gauge.where(each.matchers().subList(0, 1)))))));
   }
 
   @Override
@@ -317,10 +298,8 @@ final class SourceQueries implements LoadQueries {
 
   @Override
   public Optional<String> sumOfCounters(Function<Selector, String> expression) {
-    return sum(
-        each ->
-            Optional.of(
-                each.ofTargets(expression.apply(each.ofLoad(each.convention().requests())))));
+    return sum(each ->
+        Optional.of(each.ofTargets(expression.apply(each.ofLoad(each.convention().requests())))));
   }
 
   @Override

@@ -44,27 +44,24 @@ final class SteadyFirst {
                 write.apply(
                     Load.queries(part, dialect).ofSource().orElseThrow().ofSteadyCounters()),
             named -> eachOnce(named, ask))
-        .flatMap(
-            answers -> {
-              List<Load> marked =
-                  IntStream.range(0, loads.size())
-                      .filter(i -> isMarked(answers.get(i)))
-                      .mapToObj(loads::get)
-                      .toList();
-              return marked.isEmpty()
-                  ? Uni.createFrom().item(answers)
-                  : inFull
-                      .apply(marked)
-                      .map(
-                          again ->
-                              IntStream.range(0, loads.size())
-                                  .mapToObj(
-                                      i ->
-                                          isMarked(answers.get(i))
-                                              ? again.get(marked.indexOf(loads.get(i)))
-                                              : answers.get(i))
-                                  .toList());
-            });
+        .flatMap(answers -> {
+          List<Load> marked =
+              IntStream.range(0, loads.size())
+                  .filter(i -> isMarked(answers.get(i)))
+                  .mapToObj(loads::get)
+                  .toList();
+          return marked.isEmpty()
+              ? Uni.createFrom().item(answers)
+              : inFull
+                  .apply(marked)
+                  .map(again ->
+                      IntStream.range(0, loads.size())
+                          .mapToObj(i ->
+                              isMarked(answers.get(i))
+                                  ? again.get(marked.indexOf(loads.get(i)))
+                                  : answers.get(i))
+                          .toList());
+        });
   }
 
   private static boolean isMarked(Optional<PrometheusAnswer> answer) {
@@ -82,16 +79,12 @@ final class SteadyFirst {
         .entrySet()
         .removeIf(query -> firstNames.putIfAbsent(query.getValue(), query.getKey()) != null);
     return ask.apply(distinct)
-        .map(
-            answer ->
-                answer.with(
-                    named.entrySet().stream()
-                        .flatMap(
-                            query ->
-                                answer
-                                    .series(firstNames.getOrDefault(query.getValue(), ""))
-                                    .stream()
-                                    .map(series -> series.answering(query.getKey())))
-                        .toList()));
+        .map(answer ->
+            answer.with(
+                named.entrySet().stream()
+                    .flatMap(query ->
+                        answer.series(firstNames.getOrDefault(query.getValue(), "")).stream()
+                            .map(series -> series.answering(query.getKey())))
+                    .toList()));
   }
 }

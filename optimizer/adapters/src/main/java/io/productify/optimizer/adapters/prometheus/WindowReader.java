@@ -108,23 +108,21 @@ final class WindowReader {
     if (part.equals(whole)) {
       return batched
           .filter(result -> load.target().isCpu() && result.tail().equals(whole))
-          .map(
-              result ->
-                  Uni.createFrom()
-                      .item(() -> scraped(load, whole, result))
-                      .invoke(read -> windows.keep(load.key(), read)))
+          .map(result ->
+              Uni.createFrom()
+                  .item(() -> scraped(load, whole, result))
+                  .invoke(read -> windows.keep(load.key(), read)))
           .orElseGet(() -> readWhole(load, whole));
     }
     return batched
         .filter(result -> result.tail().length() >= part.length())
         .map(result -> Uni.createFrom().item(() -> scraped(load, part, result)))
         .orElseGet(() -> query(load, part))
-        .flatMap(
-            tail ->
-                windows
-                    .join(load.key(), tail, whole)
-                    .map(joined -> Uni.createFrom().item(joined))
-                    .orElseGet(() -> readWhole(load, whole)));
+        .flatMap(tail ->
+            windows
+                .join(load.key(), tail, whole)
+                .map(joined -> Uni.createFrom().item(joined))
+                .orElseGet(() -> readWhole(load, whole)));
   }
 
   /** Reads the whole window, as when its rates need another range. */
@@ -154,11 +152,10 @@ final class WindowReader {
                 failure -> failure instanceof TimeoutException || QueryFailure.isTooMuch(failure))
             .recoverWithUni(inParts);
     return Uni.createFrom()
-        .deferred(
-            () ->
-                !background.hasBacklog() && wholeReads.tryAcquire()
-                    ? atOnceOrInParts.onTermination().invoke(() -> wholeReads.release())
-                    : inParts);
+        .deferred(() ->
+            !background.hasBacklog() && wholeReads.tryAcquire()
+                ? atOnceOrInParts.onTermination().invoke(() -> wholeReads.release())
+                : inParts);
   }
 
   /** The plan waits for the older parts only if the newest one was so quick that they may come. */
@@ -171,17 +168,16 @@ final class WindowReader {
     TimeGrid older = whole.part(0, whole.length() - NEWEST_POINTS);
     return first
         .invoke(part -> windows.begin(load.key(), part, whole))
-        .call(
-            () -> {
-              boolean quick = (scheduler.nanoTime() - start) * USUAL_PARTS < patience.toNanos();
-              Uni<Void> rest =
-                  parts.await(
-                      load,
-                      older,
-                      load.target().isCpu() ? replicas.partPoints(load) : queues.partPoints(load),
-                      readPart);
-              return quick ? rest : Uni.createFrom().voidItem();
-            })
+        .call(() -> {
+          boolean quick = (scheduler.nanoTime() - start) * USUAL_PARTS < patience.toNanos();
+          Uni<Void> rest =
+              parts.await(
+                  load,
+                  older,
+                  load.target().isCpu() ? replicas.partPoints(load) : queues.partPoints(load),
+                  readPart);
+          return quick ? rest : Uni.createFrom().voidItem();
+        })
         .map(part -> windows.begin(load.key(), part, whole));
   }
 
@@ -241,10 +237,9 @@ final class WindowReader {
     ScrapedLoad read =
         PoolQueries.of(load.queries(client.dialect()))
             .map(pool -> pool.addTo(counted, answer))
-            .or(
-                () ->
-                    ModelQueries.of(load.queries(client.dialect()))
-                        .map(model -> model.addTo(counted, answer)))
+            .or(() ->
+                ModelQueries.of(load.queries(client.dialect()))
+                    .map(model -> model.addTo(counted, answer)))
             .orElse(counted);
     return load.queries(client.dialect()) instanceof SourceQueries && load.target().refusalsApart()
         ? read.ofAccepted(answer, load.series())

@@ -57,11 +57,10 @@ final class WitnessReader {
     Uni<Optional<MetricsWindow>> read =
         fleet
             .resultOf(question)
-            .flatMap(
-                batched ->
-                    batched.isPresent()
-                        ? present(load, now, windows.read(load, grid, batched))
-                        : alone(load, grid, now, afterAlone))
+            .flatMap(batched ->
+                batched.isPresent()
+                    ? present(load, now, windows.read(load, grid, batched))
+                    : alone(load, grid, now, afterAlone))
             .onFailure()
             .invoke(failure -> warn(String.valueOf(PrometheusClient.joined(failure).getMessage())));
     Duration patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
@@ -83,14 +82,13 @@ final class WitnessReader {
   private Uni<Optional<MetricsWindow>> present(Load load, Instant now, Uni<ScrapedLoad> read) {
     return read.map(
             scraped -> Optional.of(scraped.window()).filter(any -> !any.present().isEmpty()))
-        .invoke(
-            window ->
-                absent.compute(
-                    load.key(),
-                    (key, old) ->
-                        window.isEmpty()
-                            ? Expiry.atNextMultiple(ABSENT_SECONDS, now.getEpochSecond())
-                            : null));
+        .invoke(window ->
+            absent.compute(
+                load.key(),
+                (key, old) ->
+                    window.isEmpty()
+                        ? Expiry.atNextMultiple(ABSENT_SECONDS, now.getEpochSecond())
+                        : null));
   }
 
   private void warn(String why) {

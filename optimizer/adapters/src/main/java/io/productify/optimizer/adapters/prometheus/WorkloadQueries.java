@@ -96,14 +96,13 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
     return (kind == Kind.NOMAD
             ? Stream.of(readyMetric(kind), MetricNames.ALLOCS_CPU_ALLOCATED)
             : Stream.of(readyMetric(kind)))
-        .map(
-            metric ->
-                new Selector(metric, scope)
-                    .where(
-                        List.of(
-                            kind.isScalable()
-                                ? new LabelMatcher(name, "!=", "")
-                                : equal("owner_kind", kind == Kind.JOB ? "Job" : "DaemonSet"))))
+        .map(metric ->
+            new Selector(metric, scope)
+                .where(
+                    List.of(
+                        kind.isScalable()
+                            ? new LabelMatcher(name, "!=", "")
+                            : equal("owner_kind", kind == Kind.JOB ? "Job" : "DaemonSet"))))
         .map(series -> "count %s (%s)".formatted(by, PromQl.selector(series)))
         .collect(Collectors.joining(" or "));
   }

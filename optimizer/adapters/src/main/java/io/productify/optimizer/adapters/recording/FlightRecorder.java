@@ -65,13 +65,12 @@ public final class FlightRecorder implements Recorder {
   @Override
   public CompletionStage<Decision> plan(PlanningPipeline stages, PlanningContext context) {
     return recorded(stages, context)
-        .thenApply(
-            decision -> {
-              if (decision.incident().isPresent() && isWanted(context)) {
-                makeRoomFor(context);
-              }
-              return decision;
-            });
+        .thenApply(decision -> {
+          if (decision.incident().isPresent() && isWanted(context)) {
+            makeRoomFor(context);
+          }
+          return decision;
+        });
   }
 
   @Override
@@ -91,20 +90,19 @@ public final class FlightRecorder implements Recorder {
     return ports
         .stages()
         .plan(context, state -> track.begin(context, state, states))
-        .whenComplete(
-            (decision, failure) ->
-                track.end(
-                    context,
-                    Optional.ofNullable(failure),
-                    synced ->
-                        new Frame(
-                            context.stamp(),
-                            withoutNodes(context.request()),
-                            Frame.Settings.of(stages, context),
-                            synced,
-                            ports.readings(decision),
-                            Frame.Answer.of(decision)),
-                    states));
+        .whenComplete((decision, failure) ->
+            track.end(
+                context,
+                Optional.ofNullable(failure),
+                synced ->
+                    new Frame(
+                        context.stamp(),
+                        withoutNodes(context.request()),
+                        Frame.Settings.of(stages, context),
+                        synced,
+                        ports.readings(decision),
+                        Frame.Answer.of(decision)),
+                states));
   }
 
   /** The labels of nodes may hold secrets. The count that follows from them is a reading. */
@@ -193,11 +191,10 @@ public final class FlightRecorder implements Recorder {
       underWay.add(context.stamp());
       synced = state.lease().synced();
       last =
-          last.filter(
-              before ->
-                  recordable
-                      && !isOver(before.first.now(), context)
-                      && State.of(state).continues(before.state));
+          last.filter(before ->
+              recordable
+                  && !isOver(before.first.now(), context)
+                  && State.of(state).continues(before.state));
       if (last.isEmpty()) {
         attempt(
             context,

@@ -66,10 +66,9 @@ final class Lines {
   static Optional<String> tooNew(Map<String, Object> line) {
     return Optional.of(version(line))
         .filter(version -> version > NEWEST_VERSION)
-        .map(
-            version ->
-                "has the format %d, and this optimizer reads up to %d: use the release that wrote it, or a later one"
-                    .formatted(version, NEWEST_VERSION));
+        .map(version ->
+            "has the format %d, and this optimizer reads up to %d: use the release that wrote it, or a later one"
+                .formatted(version, NEWEST_VERSION));
   }
 
   /** Returns a member of a gzip file. Several in a row are a gzip file too. */

@@ -27,12 +27,11 @@ final class Patch {
       old.keySet().stream()
           .filter(key -> !next.containsKey(key))
           .forEach(key -> patch.put(key, null));
-      next.forEach(
-          (key, value) -> {
-            if (!value.equals(old.get(key))) {
-              patch.put(key, between(old.get(key), value));
-            }
-          });
+      next.forEach((key, value) -> {
+        if (!value.equals(old.get(key))) {
+          patch.put(key, between(old.get(key), value));
+        }
+      });
       return patch;
     }
     return before instanceof List<?> old && after instanceof List<?> next && !next.isEmpty()
@@ -78,9 +77,8 @@ final class Patch {
   static Object apply(@Nullable Object before, Object patch) {
     if (before instanceof Map<?, ?> old && patch instanceof Map<?, ?> changes) {
       Map<Object, Object> next = new LinkedHashMap<>(old);
-      changes.forEach(
-          (key, change) ->
-              next.compute(key, (same, value) -> change == null ? null : apply(value, change)));
+      changes.forEach((key, change) ->
+          next.compute(key, (same, value) -> change == null ? null : apply(value, change)));
       return next;
     }
     if (before instanceof List<?> old

@@ -79,10 +79,9 @@ record RecordedPorts(Frame.Settings settings, Frame.Readings readings)
   private static <T> CompletionStage<T> required(Optional<T> reading, String name) {
     return reading
         .map(CompletableFuture::completedStage)
-        .orElseGet(
-            () ->
-                CompletableFuture.failedStage(
-                    new MetricsUnavailableException("it is not in the recording", List.of(name))));
+        .orElseGet(() ->
+            CompletableFuture.failedStage(
+                new MetricsUnavailableException("it is not in the recording", List.of(name))));
   }
 
   @Override

@@ -94,15 +94,11 @@ public record RecordingWriter(
         segments.newest.map(frame -> frame.request().target()).orElse(newest.target());
     Map<Usage, double[]> week = new EnumMap<>(Usage.class);
     try {
-      prometheus.ifPresent(
-          source ->
-              week.putAll(
-                  rounded(
-                      LastWeek.history(
-                          source,
-                          target,
-                          Orchestrator.ofSource(newest.check().source()),
-                          minutes))));
+      prometheus.ifPresent(source ->
+          week.putAll(
+              rounded(
+                  LastWeek.history(
+                      source, target, Orchestrator.ofSource(newest.check().source()), minutes))));
     } catch (MetricsUnavailableException | IllegalArgumentException e) {
       remarks.add(
           "Prometheus could not be read, so it has no week for a backtest"
@@ -139,13 +135,12 @@ public record RecordingWriter(
                 Function.identity(),
                 usage ->
                     Arrays.stream(history.points(usage))
-                        .map(
-                            value ->
-                                Double.isNaN(value)
-                                    ? value
-                                    : BigDecimal.valueOf(value)
-                                        .round(new MathContext(DIGITS))
-                                        .doubleValue())
+                        .map(value ->
+                            Double.isNaN(value)
+                                ? value
+                                : BigDecimal.valueOf(value)
+                                    .round(new MathContext(DIGITS))
+                                    .doubleValue())
                         .toArray()));
   }
 
@@ -153,26 +148,24 @@ public record RecordingWriter(
     DecisionQuery.Span week =
         new DecisionQuery.Span(Optional.of(until.minus(WEEK)), Optional.of(until.plusMillis(1)));
     return Stream.of(Decision.Direction.UP, Decision.Direction.DOWN)
-        .flatMap(
-            direction ->
-                log
-                    .find(
-                        new DecisionQuery(
-                            Optional.of(target.group()),
-                            Optional.of(target.app()),
-                            week,
-                            Optional.of(direction),
-                            Optional.empty(),
-                            MAX_CHANGES))
-                    .decisions()
-                    .stream())
-        .map(
-            each ->
-                new Summary.Change(
-                    each.stamp().now(),
-                    each.counts().current(),
-                    each.answer().orElseThrow().planned().get(0),
-                    anonymous ? "" : each.shortReason()))
+        .flatMap(direction ->
+            log
+                .find(
+                    new DecisionQuery(
+                        Optional.of(target.group()),
+                        Optional.of(target.app()),
+                        week,
+                        Optional.of(direction),
+                        Optional.empty(),
+                        MAX_CHANGES))
+                .decisions()
+                .stream())
+        .map(each ->
+            new Summary.Change(
+                each.stamp().now(),
+                each.counts().current(),
+                each.answer().orElseThrow().planned().get(0),
+                anonymous ? "" : each.shortReason()))
         .sorted(Comparator.comparing(Summary.Change::at))
         .toList();
   }
@@ -199,10 +192,9 @@ public record RecordingWriter(
         return true;
       }
       newest =
-          newest.or(
-              () ->
-                  Optional.ofNullable(first.get(Lines.FRAME))
-                      .map(tree -> TreeReader.read(tree, Frame.class)));
+          newest.or(() ->
+              Optional.ofNullable(first.get(Lines.FRAME))
+                  .map(tree -> TreeReader.read(tree, Frame.class)));
       byte[] segment = Lines.compressed(bodies.stream().map(this::line));
       bytes += segment.length;
       if (bytes > FRAME_BYTES || textBytes > Recording.MAX_BYTES - 2L * Lines.MAX_BYTES) {

@@ -200,11 +200,10 @@ final class TappedPorts
   public CompletionStage<List<ResourceUse>> readResources(MetricsSource.ResourceQuery query) {
     return real.windows()
         .readResources(query)
-        .thenApply(
-            read -> {
-              resources = read;
-              return read;
-            });
+        .thenApply(read -> {
+          resources = read;
+          return read;
+        });
   }
 
   @Override

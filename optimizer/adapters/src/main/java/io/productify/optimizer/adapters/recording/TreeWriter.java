@@ -33,11 +33,10 @@ record TreeWriter(BiFunction<String, String, String> texts) {
     Map<String, Object> tree = new LinkedHashMap<>();
     for (Field field : Fields.of(value.getClass())) {
       present(Fields.get(field, value))
-          .ifPresent(
-              part ->
-                  tree.put(
-                      field.getName(),
-                      write(part, value.getClass().getSimpleName() + "." + field.getName())));
+          .ifPresent(part ->
+              tree.put(
+                  field.getName(),
+                  write(part, value.getClass().getSimpleName() + "." + field.getName())));
     }
     return tree;
   }

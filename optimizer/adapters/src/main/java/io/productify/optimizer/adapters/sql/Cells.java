@@ -66,12 +66,10 @@ final class Cells {
   static String millis(Map<Stage, Double> stageMillis) {
     return Arrays.stream(Stage.values())
         .filter(stageMillis::containsKey)
-        .map(
-            stage ->
-                stage.label()
-                    + "="
-                    + BigDecimal.valueOf(
-                        Math.round(1000 * stageMillis.getOrDefault(stage, 0.0)), 3))
+        .map(stage ->
+            stage.label()
+                + "="
+                + BigDecimal.valueOf(Math.round(1000 * stageMillis.getOrDefault(stage, 0.0)), 3))
         .collect(Collectors.joining(","));
   }
 

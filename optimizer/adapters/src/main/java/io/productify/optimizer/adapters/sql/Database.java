@@ -201,11 +201,10 @@ public record Database(String url, Optional<Credentials> credentials) {
 
   private Connection openPostgresql(String serverType) throws SQLException {
     Properties properties = new Properties();
-    credentials.ifPresent(
-        login -> {
-          properties.setProperty("user", login.user());
-          properties.setProperty("password", login.password().get());
-        });
+    credentials.ifPresent(login -> {
+      properties.setProperty("user", login.user());
+      properties.setProperty("password", login.password().get());
+    });
     properties.setProperty("ApplicationName", "productify-optimizer");
     properties.setProperty("connectTimeout", CONNECT_SECONDS);
     properties.setProperty("loginTimeout", CONNECT_SECONDS);

@@ -46,10 +46,9 @@ final class DocumentMigration {
             .filter(line -> !line.startsWith("#"))
             .flatMap(line -> Arrays.stream(line.split(" ", -1)))
             .map(word -> word.split("\\*", -1))
-            .flatMap(
-                word ->
-                    Collections.nCopies(word.length > 1 ? Integer.parseInt(word[1]) : 1, word[0])
-                        .stream())
+            .flatMap(word ->
+                Collections.nCopies(word.length > 1 ? Integer.parseInt(word[1]) : 1, word[0])
+                    .stream())
             .toList();
   }
 

@@ -45,12 +45,12 @@ public record FrameTable(Database database) implements FrameStore {
     try (PreparedStatement statement =
         connection.prepareStatement(
             """
-        delete from recorded_frames where at_millis <= (
-          select max(at_millis) from (
-            select at_millis, sum(bytes) over (order by at_millis rows unbounded preceding) - bytes as older
-            from (select at_millis, bytes from recorded_frames order by at_millis limit ?) as oldest) as summed
-          where at_millis < ? or older + ? < (select sum(bytes) from recorded_frames))
-        """)) {
+            delete from recorded_frames where at_millis <= (
+              select max(at_millis) from (
+                select at_millis, sum(bytes) over (order by at_millis rows unbounded preceding) - bytes as older
+                from (select at_millis, bytes from recorded_frames order by at_millis limit ?) as oldest) as summed
+              where at_millis < ? or older + ? < (select sum(bytes) from recorded_frames))
+            """)) {
       statement.setInt(1, DecisionTable.DELETED);
       statement.setLong(2, beforeMillis);
       statement.setLong(3, maxBytes);

@@ -45,10 +45,9 @@ public final class SqlDecisionLog implements DecisionLog {
     span.to().ifPresent(at -> conditions.put("at_millis < ?", List.of(at.toEpochMilli())));
     query
         .after()
-        .ifPresent(
-            place ->
-                conditions.put(
-                    "(at_millis, id) < (?, ?)", List.of(place.at().toEpochMilli(), place.id())));
+        .ifPresent(place ->
+            conditions.put(
+                "(at_millis, id) < (?, ?)", List.of(place.at().toEpochMilli(), place.id())));
     String where =
         conditions.isEmpty() ? "" : " where " + String.join(" and ", conditions.keySet());
     List<Object> values = new ArrayList<>();

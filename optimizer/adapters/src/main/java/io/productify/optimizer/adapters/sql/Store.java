@@ -146,13 +146,12 @@ final class Store implements AutoCloseable {
   private boolean accepts(List<DecisionTable.Row> rows, List<LastKnownTable.Known> facts) {
     try {
       conflicts.addAll(
-          transaction(
-              connection -> {
-                if (!rows.isEmpty()) {
-                  DecisionTable.write(connection, rows);
-                }
-                return LastKnownTable.write(connection, facts, writtenBy, clock.millis());
-              }));
+          transaction(connection -> {
+            if (!rows.isEmpty()) {
+              DecisionTable.write(connection, rows);
+            }
+            return LastKnownTable.write(connection, facts, writtenBy, clock.millis());
+          }));
       return true;
     } catch (LogUnavailableException e) {
       if (e.getCause() instanceof SQLException error && database.isAboutData(error)) {

@@ -43,12 +43,11 @@ public record SystemScheduler(InstantSource wallClock) implements Scheduler {
         new CompletableFuture<Boolean>()
             .completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS);
     var unused =
-        timer.thenAccept(
-            due -> {
-              if (due) {
-                THREADS.execute(task);
-              }
-            });
+        timer.thenAccept(due -> {
+          if (due) {
+            THREADS.execute(task);
+          }
+        });
     return () -> timer.complete(false);
   }
 

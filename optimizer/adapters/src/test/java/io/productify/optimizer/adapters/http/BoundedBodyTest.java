@@ -23,12 +23,10 @@ class BoundedBodyTest {
     Future<Buffer> read =
         BoundedBody.read(
             codec ->
-                Future.future(
-                    never ->
-                        codec.create(
-                            begun -> {
-                              streams.add(begun.result());
-                            })),
+                Future.future(never ->
+                    codec.create(begun -> {
+                      streams.add(begun.result());
+                    })),
             Duration.ofSeconds(3),
             time,
             HttpResponse::body);

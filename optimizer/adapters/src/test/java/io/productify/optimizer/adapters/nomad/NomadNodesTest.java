@@ -40,7 +40,8 @@ class NomadNodesTest {
       """
       {"ID": "a1", "Name": "node-a", "Datacenter": "dc1", "NodeClass": "cache",
        "NodePool": "default", "Status": "ready", "SchedulingEligibility": "eligible",
-       "Drain": false, "ModifyIndex": 7}""";
+       "Drain": false, "ModifyIndex": 7}\
+      """;
 
   private final WireMockServer server =
       new WireMockServer(options().dynamicPort().bindAddress("127.0.0.1"));
@@ -232,13 +233,12 @@ class NomadNodesTest {
   @Test
   void anInvalidAddressIsRefusedWithoutRepeatingIt() {
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                new NomadAccess(
-                    "http://user:secret@host",
-                    Optional::empty,
-                    Connection.trusting(Optional.empty()),
-                    false))
+        .isThrownBy(() ->
+            new NomadAccess(
+                "http://user:secret@host",
+                Optional::empty,
+                Connection.trusting(Optional.empty()),
+                false))
         .withMessageContaining("optimizer.nomad.address")
         .withMessageNotContaining("secret");
   }

@@ -38,11 +38,10 @@ class BackgroundClientTest {
     for (int i = 0; i < 50; i++) {
       plans.run(() -> Uni.createFrom().completionStage(plan)).subscribe().with(any -> {});
       background
-          .run(
-              (client, dialect) ->
-                  Uni.createFrom()
-                      .item(begun::incrementAndGet)
-                      .chain(() -> Uni.createFrom().completionStage(history)))
+          .run((client, dialect) ->
+              Uni.createFrom()
+                  .item(begun::incrementAndGet)
+                  .chain(() -> Uni.createFrom().completionStage(history)))
           .subscribe()
           .with(any -> {});
     }

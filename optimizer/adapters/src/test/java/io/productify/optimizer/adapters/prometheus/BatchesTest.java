@@ -64,13 +64,12 @@ class BatchesTest implements Batches.Reader<String, String> {
   private List<String> ask(int step, List<String> apps) {
     reads.clear();
     return apps.stream()
-        .filter(
-            app ->
-                !batches
-                    .read(app, step, app)
-                    .exceptionally(failure -> Optional.empty())
-                    .join()
-                    .equals(Optional.of(app)))
+        .filter(app ->
+            !batches
+                .read(app, step, app)
+                .exceptionally(failure -> Optional.empty())
+                .join()
+                .equals(Optional.of(app)))
         .toList();
   }
 

@@ -65,19 +65,18 @@ class OverloadedStoreTest {
     store.server.resetRequests();
     pauses.advanceTo(Instant.ofEpochSecond(15L * step));
     return IntStream.range(0, FLEET)
-        .filter(
-            app ->
-                source
-                    .read(
-                        new MetricsQuery(
-                            ScalingTarget.of("web", "a" + app, ""),
-                            1,
-                            Instant.ofEpochSecond(BEGIN + 15L * step),
-                            MetricsSource.Size.REPORTED,
-                            false))
-                    .handle((reading, failure) -> failure == null)
-                    .toCompletableFuture()
-                    .join())
+        .filter(app ->
+            source
+                .read(
+                    new MetricsQuery(
+                        ScalingTarget.of("web", "a" + app, ""),
+                        1,
+                        Instant.ofEpochSecond(BEGIN + 15L * step),
+                        MetricsSource.Size.REPORTED,
+                        false))
+                .handle((reading, failure) -> failure == null)
+                .toCompletableFuture()
+                .join())
         .count();
   }
 

@@ -171,12 +171,11 @@ class PrometheusMetricsSourceTest {
     prometheus.allocations(MetricNames.ALLOCS_MEMORY_ALLOCATED, 1024);
     try (PrometheusMetricsSource source = source()) {
       source.read(new MetricsQuery(TARGET, 1, NOW)).toCompletableFuture().join();
-      assertThatThrownBy(
-              () ->
-                  source
-                      .read(new MetricsQuery(TARGET, 1, NOW.minusSeconds(120)))
-                      .toCompletableFuture()
-                      .join())
+      assertThatThrownBy(() ->
+              source
+                  .read(new MetricsQuery(TARGET, 1, NOW.minusSeconds(120)))
+                  .toCompletableFuture()
+                  .join())
           .hasCauseInstanceOf(MetricsUnavailableException.class)
           .hasMessageContaining("clock");
       assertThat(source.read(new MetricsQuery(TARGET, 1, NOW)).toCompletableFuture().join())
@@ -400,13 +399,12 @@ class PrometheusMetricsSourceTest {
     List<String> ranges =
         prometheus.requests().stream()
             .filter(request -> request.getUrl().startsWith(FakePrometheus.RANGE))
-            .map(
-                request ->
-                    request.queryParameter("start").firstValue()
-                        + " "
-                        + request.queryParameter("end").firstValue()
-                        + " "
-                        + request.queryParameter("step").firstValue())
+            .map(request ->
+                request.queryParameter("start").firstValue()
+                    + " "
+                    + request.queryParameter("end").firstValue()
+                    + " "
+                    + request.queryParameter("step").firstValue())
             .distinct()
             .toList();
     assertThat(ranges).containsExactly((T0 + 15) + " " + (T0 + 60) + " 15");

@@ -20,12 +20,11 @@ class ReadingQueueTest {
 
   private CompletableFuture<String> read(ReadingQueue queue) {
     return queue
-        .run(
-            () -> {
-              CompletableFuture<String> reading = new CompletableFuture<>();
-              begun.add(reading);
-              return Uni.createFrom().completionStage(reading);
-            })
+        .run(() -> {
+          CompletableFuture<String> reading = new CompletableFuture<>();
+          begun.add(reading);
+          return Uni.createFrom().completionStage(reading);
+        })
         .subscribeAsCompletionStage();
   }
 
@@ -80,11 +79,10 @@ class ReadingQueueTest {
     List<Long> ends = new ArrayList<>();
     for (int i = 0; i < 19; i++) {
       queue
-          .run(
-              () ->
-                  Uni.createFrom()
-                      .item(() -> time.instant().getEpochSecond())
-                      .runSubscriptionOn(time.after(Duration.ofSeconds(1))))
+          .run(() ->
+              Uni.createFrom()
+                  .item(() -> time.instant().getEpochSecond())
+                  .runSubscriptionOn(time.after(Duration.ofSeconds(1))))
           .subscribe()
           .with(ends::add);
     }

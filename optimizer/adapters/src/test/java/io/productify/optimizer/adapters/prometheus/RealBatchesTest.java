@@ -99,38 +99,36 @@ class RealBatchesTest {
 
   private static void write(RemoteWrite series, String name, int size) {
     Map.of(200, 80, 404, 9, 429, 4, 500, 2)
-        .forEach(
-            (code, rate) -> {
-              UnaryOperator<String> named =
-                  text -> text.replace("CODE", "" + code).replace("NAME", name);
-              Stream.of(
-                      "traefik_router_requests_total{service=NAME,code=CODE}",
-                      "istio_requests_total{destination_workload=NAME,reporter=destination,response_code=CODE}",
-                      "envoy_cluster_upstream_rq{envoy_cluster_name=NAME,envoy_response_code=CODE}",
-                      "pfy_total_requests{app=NAME,instance=CODE}")
-                  .forEach(one -> series.counter(named.apply(one), size * rate));
-              series
-                  .histogram(
-                      named.apply(
-                          "traefik_router_request_duration_seconds{service=NAME,code=CODE}"),
-                      size * rate,
-                      0.5 * size)
-                  .nativeHistogram(
-                      named.apply(
-                          "http_server_request_duration_seconds{job=NAME,http_response_status_code=CODE}"),
-                      size * rate);
-              for (int pod = 0; pod < size; pod++) {
-                int late = 15 * pod;
-                series
-                    .without(ago -> ago < late)
-                    .histogram(
-                        named.apply(
-                            "http_server_requests_seconds{app=NAME,status=CODE,pod=" + pod + "}"),
-                        rate,
-                        0.5 * size)
-                    .without(ago -> false);
-              }
-            });
+        .forEach((code, rate) -> {
+          UnaryOperator<String> named =
+              text -> text.replace("CODE", "" + code).replace("NAME", name);
+          Stream.of(
+                  "traefik_router_requests_total{service=NAME,code=CODE}",
+                  "istio_requests_total{destination_workload=NAME,reporter=destination,response_code=CODE}",
+                  "envoy_cluster_upstream_rq{envoy_cluster_name=NAME,envoy_response_code=CODE}",
+                  "pfy_total_requests{app=NAME,instance=CODE}")
+              .forEach(one -> series.counter(named.apply(one), size * rate));
+          series
+              .histogram(
+                  named.apply("traefik_router_request_duration_seconds{service=NAME,code=CODE}"),
+                  size * rate,
+                  0.5 * size)
+              .nativeHistogram(
+                  named.apply(
+                      "http_server_request_duration_seconds{job=NAME,http_response_status_code=CODE}"),
+                  size * rate);
+          for (int pod = 0; pod < size; pod++) {
+            int late = 15 * pod;
+            series
+                .without(ago -> ago < late)
+                .histogram(
+                    named.apply(
+                        "http_server_requests_seconds{app=NAME,status=CODE,pod=" + pod + "}"),
+                    rate,
+                    0.5 * size)
+                .without(ago -> false);
+          }
+        });
     series
         .counter(
             "istio_requests_total{destination_workload=%s,reporter=source,response_flags=UF}"
@@ -181,17 +179,16 @@ class RealBatchesTest {
             "status=404,method=GET", 3,
             "status=429,method=GET", 2,
             "status=500,method=GET", 1)
-        .forEach(
-            (kind, share) -> {
-              String own = "{application=shop,%s,%s}".formatted(labels, kind);
-              series
-                  .series(
-                      "http_server_requests_seconds_count" + own,
-                      ago -> share * counted.applyAsDouble(ago))
-                  .series(
-                      "http_server_requests_seconds_sum" + own,
-                      ago -> 0.01 * share * share * counted.applyAsDouble(ago));
-            });
+        .forEach((kind, share) -> {
+          String own = "{application=shop,%s,%s}".formatted(labels, kind);
+          series
+              .series(
+                  "http_server_requests_seconds_count" + own,
+                  ago -> share * counted.applyAsDouble(ago))
+              .series(
+                  "http_server_requests_seconds_sum" + own,
+                  ago -> 0.01 * share * share * counted.applyAsDouble(ago));
+        });
   }
 
   @AfterParameterizedClassInvocation
@@ -277,20 +274,19 @@ class RealBatchesTest {
         queries.clear();
         readings =
             targets.stream()
-                .map(
-                    target ->
-                        source
-                            .read(
-                                new MetricsQuery(
-                                    target,
-                                    2,
-                                    NOW.plusSeconds(second),
-                                    MetricsSource.Size.OPTIONAL,
-                                    false,
-                                    outcomes))
-                            .handle((reading, failure) -> Optional.ofNullable(reading))
-                            .toCompletableFuture()
-                            .join())
+                .map(target ->
+                    source
+                        .read(
+                            new MetricsQuery(
+                                target,
+                                2,
+                                NOW.plusSeconds(second),
+                                MetricsSource.Size.OPTIONAL,
+                                false,
+                                outcomes))
+                        .handle((reading, failure) -> Optional.ofNullable(reading))
+                        .toCompletableFuture()
+                        .join())
                 .toList();
       }
     }
@@ -434,10 +430,9 @@ class RealBatchesTest {
 
     assertThat(queries)
         .hasSize(2)
-        .allSatisfy(
-            query ->
-                assertThat(query)
-                    .contains(",service=\"a-b\"")
-                    .doesNotContain("{service!~", "service=~", "traefik_service_", "histogram_"));
+        .allSatisfy(query ->
+            assertThat(query)
+                .contains(",service=\"a-b\"")
+                .doesNotContain("{service!~", "service=~", "traefik_service_", "histogram_"));
   }
 }

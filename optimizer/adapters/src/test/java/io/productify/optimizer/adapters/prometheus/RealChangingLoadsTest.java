@@ -102,17 +102,13 @@ class RealChangingLoadsTest {
   private static void pod(RemoteWrite series, String name, String labels) {
     boolean old = name.equals(OLD_NAME);
     Map.of(200, 20, 500, 5)
-        .forEach(
-            (code, rate) ->
-                series.histogram(
-                    "%s{%s,%s=%d}"
-                        .formatted(
-                            name,
-                            labels,
-                            old ? "http_status_code" : "http_response_status_code",
-                            code),
-                    rate,
-                    old ? 400 : 0.4));
+        .forEach((code, rate) ->
+            series.histogram(
+                "%s{%s,%s=%d}"
+                    .formatted(
+                        name, labels, old ? "http_status_code" : "http_response_status_code", code),
+                rate,
+                old ? 400 : 0.4));
   }
 
   private static void renamed(RemoteWrite series) {
@@ -182,12 +178,11 @@ class RealChangingLoadsTest {
   private static void flushed(RemoteWrite series) {
     for (int period : List.of(20, 60, 120)) {
       Map.of("UNSET", 80, "ERROR", 20)
-          .forEach(
-              (status, rate) ->
-                  series.series(
-                      "traces_span_metrics_calls_total{service_name=every-%d,span_kind=SPAN_KIND_SERVER,status_code=STATUS_CODE_%s}"
-                          .formatted(period, status),
-                      ago -> 1e6 - rate * (ago + 25 - (ago + 25) % period)));
+          .forEach((status, rate) ->
+              series.series(
+                  "traces_span_metrics_calls_total{service_name=every-%d,span_kind=SPAN_KIND_SERVER,status_code=STATUS_CODE_%s}"
+                      .formatted(period, status),
+                  ago -> 1e6 - rate * (ago + 25 - (ago + 25) % period)));
     }
     for (int i = 0; i < 4; i++) {
       int phase = 10 * i;

@@ -42,18 +42,18 @@ class RealCollectorTest {
 
   private static final String CONFIGURATION =
       """
-    receivers:
-      otlp: {protocols: {http: {endpoint: "127.0.0.1:%d"}}}
-    connectors:
-      span_metrics: {metrics_flush_interval: %ds}
-    exporters:
-      prometheus: {endpoint: "127.0.0.1:%d"}
-    service:
-      telemetry: {metrics: {level: none}}
-      pipelines:
-        traces: {receivers: [otlp], exporters: [span_metrics]}
-        metrics: {receivers: [span_metrics], exporters: [prometheus]}
-    """;
+      receivers:
+        otlp: {protocols: {http: {endpoint: "127.0.0.1:%d"}}}
+      connectors:
+        span_metrics: {metrics_flush_interval: %ds}
+      exporters:
+        prometheus: {endpoint: "127.0.0.1:%d"}
+      service:
+        telemetry: {metrics: {level: none}}
+        pipelines:
+          traces: {receivers: [otlp], exporters: [span_metrics]}
+          metrics: {receivers: [span_metrics], exporters: [prometheus]}
+      """;
 
   private final int receiverPort = FreePorts.next();
   private long sentTenths;
@@ -104,10 +104,9 @@ class RealCollectorTest {
   private boolean send(long spans) {
     String all =
         LongStream.range(0, spans)
-            .mapToObj(
-                i ->
-                    "{\"traceId\":\"%032x\",\"spanId\":\"%1$016x\",\"name\":\"GET /\",\"kind\":2,\"startTimeUnixNano\":\"1000000000\",\"endTimeUnixNano\":\"1040000000\",\"status\":{\"code\":%2$d}}"
-                        .formatted(i + 1, i % 10 == 0 ? 2 : 0))
+            .mapToObj(i ->
+                "{\"traceId\":\"%032x\",\"spanId\":\"%1$016x\",\"name\":\"GET /\",\"kind\":2,\"startTimeUnixNano\":\"1000000000\",\"endTimeUnixNano\":\"1040000000\",\"status\":{\"code\":%2$d}}"
+                    .formatted(i + 1, i % 10 == 0 ? 2 : 0))
             .collect(Collectors.joining(","));
     String body =
         "{\"resourceSpans\":[{\"resource\":{\"attributes\":[{\"key\":\"service.name\",\"value\":{\"stringValue\":\"shop\"}}]},\"scopeSpans\":[{\"spans\":[%s]}]}]}"

@@ -388,10 +388,9 @@ class RealCpuTest {
       assertThat(window.quality().doubt().orElseThrow())
           .contains("7 replicas, and 2 run", "the label cluster", "eu");
       assertThat(List.of(window, history))
-          .allSatisfy(
-              read ->
-                  assertThat(read.median(Series.REQUEST_RATE, 1).orElseThrow())
-                      .isCloseTo(1, within(0.01)));
+          .allSatisfy(read ->
+              assertThat(read.median(Series.REQUEST_RATE, 1).orElseThrow())
+                  .isCloseTo(1, within(0.01)));
     }
   }
 
@@ -401,12 +400,11 @@ class RealCpuTest {
       for (Instant now : List.of(NOW.minusSeconds(15), NOW)) {
         queries.clear();
         Stream.of("a", "b", "c")
-            .forEach(
-                name ->
-                    source
-                        .readWitness(target(Orchestrator.KUBERNETES, name), 2, now)
-                        .toCompletableFuture()
-                        .join());
+            .forEach(name ->
+                source
+                    .readWitness(target(Orchestrator.KUBERNETES, name), 2, now)
+                    .toCompletableFuture()
+                    .join());
       }
 
       assertThat(queries).filteredOn(query -> query.contains("replica use")).hasSize(1);

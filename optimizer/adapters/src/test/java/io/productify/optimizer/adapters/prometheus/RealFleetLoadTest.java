@@ -104,14 +104,13 @@ class RealFleetLoadTest {
 
     private Uni<PrometheusAnswer> delayed(String query, Uni<PrometheusAnswer> answer) {
       return Uni.createFrom()
-          .item(
-              () -> {
-                queries.add(query);
-                if (onlyBatches && (!query.contains("|app") || query.contains("convention 0"))) {
-                  throw new MetricsUnavailableException("too slow", List.of("all series"));
-                }
-                return answer.await().atMost(Await.LIMIT);
-              })
+          .item(() -> {
+            queries.add(query);
+            if (onlyBatches && (!query.contains("|app") || query.contains("convention 0"))) {
+              throw new MetricsUnavailableException("too slow", List.of("all series"));
+            }
+            return answer.await().atMost(Await.LIMIT);
+          })
           .emitOn(
               time.after(
                   Duration.ofMillis(query.contains("|app") ? batchMillis : TIMEOUT_MS / 10)));
@@ -148,10 +147,9 @@ class RealFleetLoadTest {
     IntStream.range(0, APPLICATIONS)
         .mapToObj(app -> source.read(query(app, seconds.applyAsInt(app))))
         .toList()
-        .forEach(
-            reading ->
-                assertThat(time.await(reading).outcomes().orElseThrow().rates().answered())
-                    .isCloseTo(10, within(0.01)));
+        .forEach(reading ->
+            assertThat(time.await(reading).outcomes().orElseThrow().rates().answered())
+                .isCloseTo(10, within(0.01)));
     return List.copyOf(queries);
   }
 
@@ -226,11 +224,8 @@ class RealFleetLoadTest {
   void firstReadingsThatWaitTooLongAreNoFaultOfTheStore() {
     List<CompletionStage<Optional<Throwable>>> ends =
         IntStream.range(APPLICATIONS, 4 * APPLICATIONS)
-            .mapToObj(
-                app ->
-                    source
-                        .read(query(app, 15))
-                        .handle((read, failure) -> Optional.ofNullable(failure)))
+            .mapToObj(app ->
+                source.read(query(app, 15)).handle((read, failure) -> Optional.ofNullable(failure)))
             .toList();
 
     assertThat(ends.stream().flatMap(end -> time.await(end).stream()))

@@ -98,13 +98,11 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
 """
         .lines()
         .map(line -> line.split(" ", -1))
-        .forEach(
-            row ->
-                IntStream.range(1, row.length)
-                    .forEach(
-                        i ->
-                            series.counter(
-                                row[0].replace("%s", row[i]), List.of(80, 12, 30, 8).get(i - 1))));
+        .forEach(row ->
+            IntStream.range(1, row.length)
+                .forEach(i ->
+                    series.counter(
+                        row[0].replace("%s", row[i]), List.of(80, 12, 30, 8).get(i - 1))));
     series
         .counter("nginx_ingress_controller_requests{service=split,status=200}", 60)
         .counter("nginx_ingress_controller_requests{service=split,status=200,canary=next-80}", 40)
@@ -142,22 +140,18 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
             Map.of("0.5", 10, "1", 45, "+Inf", 50),
             "b",
             Map.of("0.7", 30, "1.0", 45, "2.0", 50, "+Inf", 50))
-        .forEach(
-            (pod, buckets) -> {
-              series.counter(SERVER + "_count{app=layouts,pod=%s}".formatted(pod), 50);
-              buckets.forEach(
-                  (bound, rate) ->
-                      series.counter(
-                          SERVER + "_bucket{app=layouts,pod=%s,le=%s}".formatted(pod, bound),
-                          rate));
-            });
+        .forEach((pod, buckets) -> {
+          series.counter(SERVER + "_count{app=layouts,pod=%s}".formatted(pod), 50);
+          buckets.forEach((bound, rate) ->
+              series.counter(
+                  SERVER + "_bucket{app=layouts,pod=%s,le=%s}".formatted(pod, bound), rate));
+        });
   }
 
   private static void counts(RemoteWrite series) {
     Stream.of("gauged", "cart@nomad", "deployed", "uncounted")
-        .forEach(
-            name ->
-                series.counter("traefik_router_requests_total{service=%s}".formatted(name), 100));
+        .forEach(name ->
+            series.counter("traefik_router_requests_total{service=%s}".formatted(name), 100));
     for (int i = 0; i < 4; i++) {
       series
           .gauge("traefik_service_server_up{service=gauged,url=%d}".formatted(i), 1)
@@ -184,14 +178,12 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
               "app=routes,endpoint=list",
               "exported_job=collected,namespace=monitoring,exported_namespace=prod",
               "exported_job=collected,namespace=monitoring,exported_namespace=staging")
-          .forEach(
-              labels ->
-                  series.counter(
-                      SERVER
-                          + "_count{%s,instance=%s}"
-                              .formatted(
-                                  labels, labels.contains("routes") ? "a,method=" + pod : pod),
-                      50));
+          .forEach(labels ->
+              series.counter(
+                  SERVER
+                      + "_count{%s,instance=%s}"
+                          .formatted(labels, labels.contains("routes") ? "a,method=" + pod : pod),
+                  50));
     }
     series
         .counter(SERVER + "_count{app=first,instance=a,status=200}", 100)
@@ -422,15 +414,10 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
     try (PrometheusMetricsSource source = new PrometheusMetricsSource(vertx, settings, () -> {})) {
       assertThat(
               Stream.of(target("traefik:all"), target("traefik:all", "", ""))
-                  .map(
-                      target ->
-                          source
-                              .read(new MetricsQuery(target, 2, NOW))
-                              .toCompletableFuture()
-                              .join())
-                  .map(
-                      reading ->
-                          Math.round(reading.window().level(Series.REQUEST_RATE).orElseThrow())))
+                  .map(target ->
+                      source.read(new MetricsQuery(target, 2, NOW)).toCompletableFuture().join())
+                  .map(reading ->
+                      Math.round(reading.window().level(Series.REQUEST_RATE).orElseThrow())))
           .containsExactly(100L, 130L);
     }
   }

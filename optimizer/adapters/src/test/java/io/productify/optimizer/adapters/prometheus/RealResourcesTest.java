@@ -193,15 +193,14 @@ class RealResourcesTest {
 
   private static String newest(List<ResourceUse> uses) {
     return uses.stream()
-        .map(
-            use ->
-                String.format(
-                    Locale.ROOT,
-                    "%s %.1f of %.0f%s",
-                    use.name(),
-                    use.busy()[use.busy().length - 1],
-                    use.limit(),
-                    use.holdsRequests() ? "" : " without holding"))
+        .map(use ->
+            String.format(
+                Locale.ROOT,
+                "%s %.1f of %.0f%s",
+                use.name(),
+                use.busy()[use.busy().length - 1],
+                use.limit(),
+                use.holdsRequests() ? "" : " without holding"))
         .collect(Collectors.joining(", "));
   }
 

@@ -289,17 +289,15 @@ django_http_responses_total_by_status_total django_http_requests_latency_includi
 """
         .lines()
         .map(line -> line.split(" ", -1))
-        .forEach(
-            row ->
-                Map.of(row[4], 90, row[5], 10)
-                    .forEach(
-                        (status, rate) -> {
-                          String labels = "{%s,%s}".formatted(row[3], status);
-                          series.histogram(row[1] + labels, rate, 0.4 * Integer.parseInt(row[2]));
-                          if (!row[0].equals("-")) {
-                            series.counter(row[0] + labels, rate);
-                          }
-                        }));
+        .forEach(row ->
+            Map.of(row[4], 90, row[5], 10)
+                .forEach((status, rate) -> {
+                  String labels = "{%s,%s}".formatted(row[3], status);
+                  series.histogram(row[1] + labels, rate, 0.4 * Integer.parseInt(row[2]));
+                  if (!row[0].equals("-")) {
+                    series.counter(row[0] + labels, rate);
+                  }
+                }));
   }
 
   private static void namesakes(RemoteWrite series) {
@@ -585,15 +583,12 @@ django_http_responses_total_by_status_total django_http_requests_latency_includi
   @Test
   void aMissingLoadNamesItsSeriesAndTheKey() {
     assertThat(read(target("traefik:shop", "", "env=prod")).search().orElseThrow())
-        .satisfies(
-            search ->
-                assertThat(search.series())
-                    .containsExactly(
-                        "traefik_router_requests_total", "traefik_service_requests_total"))
-        .satisfies(
-            search ->
-                assertThat(search.remedy())
-                    .contains("\"shop\"", "service", "env=prod", "name and matchers"));
+        .satisfies(search ->
+            assertThat(search.series())
+                .containsExactly("traefik_router_requests_total", "traefik_service_requests_total"))
+        .satisfies(search ->
+            assertThat(search.remedy())
+                .contains("\"shop\"", "service", "env=prod", "name and matchers"));
   }
 
   @Test

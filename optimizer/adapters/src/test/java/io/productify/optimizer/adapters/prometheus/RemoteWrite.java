@@ -137,10 +137,8 @@ public final class RemoteWrite {
     Map<String, String> labels = new TreeMap<>(Map.of("__name__", selector.metric()));
     selector.matchers().forEach(label -> labels.put(label.label(), label.value()));
     UnknownFieldSet.Builder one = message();
-    labels.forEach(
-        (name, value) ->
-            one.mergeField(
-                1, nested(message().mergeField(1, text(name)).mergeField(2, text(value)))));
+    labels.forEach((name, value) ->
+        one.mergeField(1, nested(message().mergeField(1, text(name)).mergeField(2, text(value)))));
     return one;
   }
 

@@ -77,10 +77,9 @@ class SampleReaderTest {
       List<SampleSeries> series =
           Stream.of("one", "two")
               .filter(promQl::contains)
-              .flatMap(
-                  namespace ->
-                      IntStream.range(0, pods)
-                          .mapToObj(pod -> Map.of("namespace", namespace, "pod", "p" + pod)))
+              .flatMap(namespace ->
+                  IntStream.range(0, pods)
+                      .mapToObj(pod -> Map.of("namespace", namespace, "pod", "p" + pod)))
               .map(labels -> new SampleSeries(labels, times, values))
               .toList();
       return Uni.createFrom().item(new PrometheusAnswer(asked, series, warnings));

@@ -184,13 +184,12 @@ class StoreConnectionTest {
         .isTrue();
     assertThat(answers(source(url, Connection.trusting(trusted), ""))).isFalse();
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                source(
-                    url,
-                    new Connection(
-                        trusted, Optional.of(ours.cert()), Optional.empty(), Optional.empty()),
-                    ""))
+        .isThrownBy(() ->
+            source(
+                url,
+                new Connection(
+                    trusted, Optional.of(ours.cert()), Optional.empty(), Optional.empty()),
+                ""))
         .withMessageContaining("optimizer.prometheus-key-file must be set together");
   }
 }

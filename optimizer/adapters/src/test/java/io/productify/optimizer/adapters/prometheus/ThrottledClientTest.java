@@ -21,16 +21,15 @@ class ThrottledClientTest {
   private QueryApi client(int status, int seconds) {
     Uni<PrometheusAnswer> answer =
         Uni.createFrom()
-            .item(
-                () -> {
-                  sentMillis.add(scheduler.millis());
-                  if (scheduler.instant().getEpochSecond() < seconds) {
-                    throw QueryFailure.ofStatus(status)
-                        .map(kind -> PrometheusClient.unusable(List.of("up"), "", kind))
-                        .orElseGet(() -> PrometheusClient.unusable(List.of("up"), ""));
-                  }
-                  return PrometheusAnswer.NONE;
-                });
+            .item(() -> {
+              sentMillis.add(scheduler.millis());
+              if (scheduler.instant().getEpochSecond() < seconds) {
+                throw QueryFailure.ofStatus(status)
+                    .map(kind -> PrometheusClient.unusable(List.of("up"), "", kind))
+                    .orElseGet(() -> PrometheusClient.unusable(List.of("up"), ""));
+              }
+              return PrometheusAnswer.NONE;
+            });
     QueryApi store =
         new QueryApi() {
           @Override

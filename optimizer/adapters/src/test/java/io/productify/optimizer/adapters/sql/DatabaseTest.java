@@ -65,10 +65,9 @@ class DatabaseTest {
 
   @Test
   void credentialsAreForPostgresqlAlone() {
-    assertThatThrownBy(
-            () ->
-                new Database(
-                    "jdbc:sqlite:x.db", Optional.of(new Database.Credentials("me", () -> "hush"))))
+    assertThatThrownBy(() ->
+            new Database(
+                "jdbc:sqlite:x.db", Optional.of(new Database.Credentials("me", () -> "hush"))))
         .hasMessageContaining("optimizer.decisions.user is for PostgreSQL")
         .hasMessageNotContaining("hush");
   }

@@ -345,10 +345,9 @@ class LogWriterTest {
     assertThat(restored(place()))
         .hasSize(known.size())
         .containsAll(known.subList(0, 4))
-        .anyMatch(
-            fact ->
-                fact instanceof StateRecord.Document learned
-                    && learned.text().contains("replica.startup_seconds 90"));
+        .anyMatch(fact ->
+            fact instanceof StateRecord.Document learned
+                && learned.text().contains("replica.startup_seconds 90"));
   }
 
   @Test

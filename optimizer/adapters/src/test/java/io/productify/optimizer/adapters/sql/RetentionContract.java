@@ -154,10 +154,9 @@ abstract class RetentionContract {
     store.write(List.of(), StoreContract.known(millis(0), learned));
     store.writeFrames(
         IntStream.range(0, 2000)
-            .mapToObj(
-                n ->
-                    new FrameStore.Row(
-                        SHOP, Decisions.NOON.plusSeconds(n), "segment" + n, 0, new byte[1000]))
+            .mapToObj(n ->
+                new FrameStore.Row(
+                    SHOP, Decisions.NOON.plusSeconds(n), "segment" + n, 0, new byte[1000]))
             .toList());
     write(700, n -> Decisions.planned(n, 1 + n % 2));
 

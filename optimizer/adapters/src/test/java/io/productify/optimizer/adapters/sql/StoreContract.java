@@ -448,14 +448,13 @@ abstract class StoreContract {
     try (Store store = new Store(database())) {
       store.writeFrames(
           IntStream.of(0, 1, 2, 10, 11, 13, 20)
-              .mapToObj(
-                  second ->
-                      new FrameStore.Row(
-                          shop,
-                          Decisions.NOON.plusSeconds(second),
-                          "segment" + second / 10,
-                          second % 10,
-                          new byte[800]))
+              .mapToObj(second ->
+                  new FrameStore.Row(
+                      shop,
+                      Decisions.NOON.plusSeconds(second),
+                      "segment" + second / 10,
+                      second % 10,
+                      new byte[800]))
               .toList());
 
       store.trimFrames(0, 7000);

@@ -168,8 +168,7 @@ class EveryEngineTest {
   private void forEachPlan(LongFunction<PlanProblem> source, int number, Check check) {
     LongStream.range(0, number)
         .mapToObj(source)
-        .forEach(
-            problem ->
-                Proposal.of(engine, problem).plan().ifPresent(plan -> check.holds(problem, plan)));
+        .forEach(problem ->
+            Proposal.of(engine, problem).plan().ifPresent(plan -> check.holds(problem, plan)));
   }
 }

@@ -83,13 +83,12 @@ class ExactAgainstOthersTest {
         .mapToObj(PlanProblems::random)
         .map(problem -> priced(problem, replica, startup))
         .filter(problem -> BruteForce.cheapest(problem).isPresent())
-        .forEach(
-            problem -> {
-              double cheapest = BruteForce.cheapest(problem).orElseThrow();
-              assertThat(total(exact.plan(problem)))
-                  .as("%s", problem)
-                  .isEqualTo(cheapest, within(1e-6 * Math.abs(cheapest)));
-            });
+        .forEach(problem -> {
+          double cheapest = BruteForce.cheapest(problem).orElseThrow();
+          assertThat(total(exact.plan(problem)))
+              .as("%s", problem)
+              .isEqualTo(cheapest, within(1e-6 * Math.abs(cheapest)));
+        });
   }
 
   private static PlanProblem priced(PlanProblem problem, double replica, double startup) {

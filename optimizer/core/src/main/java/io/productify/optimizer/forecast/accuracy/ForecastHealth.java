@@ -16,11 +16,10 @@ public record ForecastHealth(String regime, OptionalDouble driftScore) {
       new ForecastHealth("unknown", OptionalDouble.empty());
 
   public ForecastHealth {
-    driftScore.ifPresent(
-        score -> {
-          if (!(score >= 0 && score < 1)) {
-            throw new IllegalArgumentException("driftScore must be in [0, 1), was " + score);
-          }
-        });
+    driftScore.ifPresent(score -> {
+      if (!(score >= 0 && score < 1)) {
+        throw new IllegalArgumentException("driftScore must be in [0, 1), was " + score);
+      }
+    });
   }
 }

@@ -169,15 +169,12 @@ public final class TreeCache {
       parts =
           parts
               .thenCompose(done -> source.rates(order.target(), part))
-              .thenAccept(
-                  read ->
-                      read.column(Series.REQUEST_RATE)
-                          .ifPresent(
-                              column -> System.arraycopy(column, 0, rates, at, part.length())));
+              .thenAccept(read ->
+                  read.column(Series.REQUEST_RATE)
+                      .ifPresent(column -> System.arraycopy(column, 0, rates, at, part.length())));
     }
-    return parts.thenApply(
-        done ->
-            new LoadWindow(grid, new EventScaling(order.calendar()).usual(grid, rates))
-                .fromFirstSample());
+    return parts.thenApply(done ->
+        new LoadWindow(grid, new EventScaling(order.calendar()).usual(grid, rates))
+            .fromFirstSample());
   }
 }

@@ -70,9 +70,8 @@ public final class OrderSelection {
 
   private static final Comparator<OrderScore> BEST_FIRST =
       Comparator.comparingDouble(OrderSelection::shownError)
-          .thenComparingDouble(
-              score ->
-                  score.figures().map(f -> f.criteria().aicc()).orElse(Double.POSITIVE_INFINITY));
+          .thenComparingDouble(score ->
+              score.figures().map(f -> f.criteria().aicc()).orElse(Double.POSITIVE_INFINITY));
 
   private static double shownError(OrderScore score) {
     return score

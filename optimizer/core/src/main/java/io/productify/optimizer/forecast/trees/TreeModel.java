@@ -192,11 +192,10 @@ public final class TreeModel {
    */
   private static int[] offered(int tree) {
     return IntStream.rangeClosed(0, Features.COUNT)
-        .filter(
-            feature ->
-                feature == Features.HORIZON
-                    || (tree + 1) * Math.sqrt(feature + Rows.GOLDEN_RATIO) * Features.COUNT % 1
-                        < OFFERED_SHARE)
+        .filter(feature ->
+            feature == Features.HORIZON
+                || (tree + 1) * Math.sqrt(feature + Rows.GOLDEN_RATIO) * Features.COUNT % 1
+                    < OFFERED_SHARE)
         .toArray();
   }
 
@@ -213,10 +212,8 @@ public final class TreeModel {
   /** Gives more weight to the times at which the load moves, because most of the error is there. */
   private static double[] withBursts(double[] weights, Features features, double usualError) {
     return IntStream.range(0, weights.length)
-        .mapToDouble(
-            i ->
-                weights[i]
-                    * (CALM_WEIGHT + Math.min(BURST_WEIGHT, features.movement(i) / usualError)))
+        .mapToDouble(i ->
+            weights[i] * (CALM_WEIGHT + Math.min(BURST_WEIGHT, features.movement(i) / usualError)))
         .toArray();
   }
 

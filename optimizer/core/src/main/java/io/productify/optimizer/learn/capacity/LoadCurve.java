@@ -82,13 +82,12 @@ final class LoadCurve {
   List<Capacity.Point> points() {
     return IntStream.range(0, BUCKETS)
         .filter(at -> sums[at] >= 1)
-        .mapToObj(
-            at ->
-                new Capacity.Point(
-                    Math.exp((first + at + 0.5) * WIDTH),
-                    sums[at],
-                    Math.max(0, Math.min(1, sums[BUCKETS + at] / sums[at])),
-                    sums[2 * BUCKETS + at] / sums[at]))
+        .mapToObj(at ->
+            new Capacity.Point(
+                Math.exp((first + at + 0.5) * WIDTH),
+                sums[at],
+                Math.max(0, Math.min(1, sums[BUCKETS + at] / sums[at])),
+                sums[2 * BUCKETS + at] / sums[at]))
         .toList();
   }
 

@@ -64,16 +64,14 @@ public record StartupTime(List<Integer> seconds, Optional<Order> order, SlowStar
   public StartupTime answered(int running, int wanted, long epochSecond) {
     Optional<Order> next =
         order
-            .map(
-                open ->
-                    running < wanted && wanted < open.to()
-                        ? new Order(open.epochSecond(), open.from(), wanted, 0)
-                        : open)
+            .map(open ->
+                running < wanted && wanted < open.to()
+                    ? new Order(open.epochSecond(), open.from(), wanted, 0)
+                    : open)
             .filter(open -> wanted >= open.to() && open.epochSecond() <= epochSecond)
-            .or(
-                () ->
-                    Optional.of(new Order(epochSecond, running, wanted, 0))
-                        .filter(fresh -> wanted > running));
+            .or(() ->
+                Optional.of(new Order(epochSecond, running, wanted, 0))
+                    .filter(fresh -> wanted > running));
     return new StartupTime(seconds, next, slow);
   }
 

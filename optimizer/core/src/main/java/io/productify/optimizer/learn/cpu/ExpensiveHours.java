@@ -39,17 +39,13 @@ public record ExpensiveHours(ForecastTask.Past requests, LoadHistory cpu, double
   public int replicas(long epochSecond, int aheadSeconds, double coresEach) {
     CalendarCursor calendar = requests.calendar().cursor();
     return Stream.of(LAST_DAYS, LAST_WEEKS)
-        .mapToInt(
-            days ->
-                days.stream()
-                    .mapToInt(
-                        ago ->
-                            replicasThen(
-                                calendar.sameTimeDaysAgo(epochSecond, ago),
-                                aheadSeconds,
-                                coresEach))
-                    .sorted()
-                    .toArray()[days.size() - 2])
+        .mapToInt(days ->
+            days.stream()
+                .mapToInt(ago ->
+                    replicasThen(
+                        calendar.sameTimeDaysAgo(epochSecond, ago), aheadSeconds, coresEach))
+                .sorted()
+                .toArray()[days.size() - 2])
         .max()
         .orElseThrow();
   }

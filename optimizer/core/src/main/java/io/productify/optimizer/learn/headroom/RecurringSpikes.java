@@ -118,10 +118,8 @@ final class RecurringSpikes {
     CalendarCursor calendar = task.past().calendar().cursor();
     long earlier =
         IntStream.concat(Arrays.stream(LAST_DAYS), Arrays.stream(LAST_WEEKS))
-            .filter(
-                days ->
-                    FACTOR * height(calendar.sameTimeDaysAgo(begin, days), step)
-                        >= heights[KEPT - 1])
+            .filter(days ->
+                FACTOR * height(calendar.sameTimeDaysAgo(begin, days), step) >= heights[KEPT - 1])
             .count();
     boolean rare = begins[KEPT - MANY] < calendar.sameTimeDaysAgo(begin, LAST_DAYS.length);
     return (rare && earlier == 1) || heights[KEPT - 1] > FACTOR * peakBefore;

@@ -47,9 +47,8 @@ final class RequiredCapacity {
   /** Adds the use that does not follow the load. */
   void withFixedUse() {
     task.measured()
-        .ifPresent(
-            known ->
-                Arrays.setAll(needed, step -> known.withFixedUse().applyAsDouble(needed[step])));
+        .ifPresent(known ->
+            Arrays.setAll(needed, step -> known.withFixedUse().applyAsDouble(needed[step])));
   }
 
   /**

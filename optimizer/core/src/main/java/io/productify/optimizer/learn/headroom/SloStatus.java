@@ -126,10 +126,8 @@ public record SloStatus(
         requestsLostAfterTests,
         windowRequests,
         coveredSeconds,
-        measured.map(
-            own ->
-                new Counted(
-                    own.lost, own.lostAfterTests, own.latency, own.withinLatency, true, full)));
+        measured.map(own ->
+            new Counted(own.lost, own.lostAfterTests, own.latency, own.withinLatency, true, full)));
   }
 
   public boolean isCountedInside() {

@@ -67,11 +67,10 @@ public record UsualHours(List<Hour> hours) {
     long number = epochSecond / HOUR_SECONDS;
     return reachedBy(
         2,
-        known(
-            hour ->
-                hour.number < number && (number - hour.number) % 24 == 0
-                    ? value.applyAsDouble(hour)
-                    : 0));
+        known(hour ->
+            hour.number < number && (number - hour.number) % 24 == 0
+                ? value.applyAsDouble(hour)
+                : 0));
   }
 
   private double median(ToDoubleFunction<Hour> value) {
@@ -157,20 +156,17 @@ public record UsualHours(List<Hour> hours) {
                 "hours",
                 6,
                 hours.stream()
-                    .map(
-                        hour ->
-                            new double[] {
-                              (double) hour.number,
-                              hour.seconds,
-                              hour.windows,
-                              hour.noise.spread(),
-                              hour.noise.spike(),
-                              hour.noise.burst()
-                            }))
-            .map(
-                row ->
-                    new Hour(
-                        (long) row[0], row[1], (int) row[2], new Noise(row[3], row[4], row[5])))
+                    .map(hour ->
+                        new double[] {
+                          (double) hour.number,
+                          hour.seconds,
+                          hour.windows,
+                          hour.noise.spread(),
+                          hour.noise.spike(),
+                          hour.noise.burst()
+                        }))
+            .map(row ->
+                new Hour((long) row[0], row[1], (int) row[2], new Noise(row[3], row[4], row[5])))
             .toList());
   }
 }

@@ -61,12 +61,11 @@ public final class ObjectivesCache implements Objectives.Source {
     Optional<LearnedLatency> after(LatencyObjective latency, Optional<LearnedLatency> known) {
       return known
           .filter(learned -> learned.estimatedAt().equals(at))
-          .or(
-              () ->
-                  estimate
-                      .after(known.map(LearnedLatency::capacity))
-                      .capacity()
-                      .map(moved -> new LearnedLatency(latency, moved, at)));
+          .or(() ->
+              estimate
+                  .after(known.map(LearnedLatency::capacity))
+                  .capacity()
+                  .map(moved -> new LearnedLatency(latency, moved, at)));
     }
 
     int lifetimeSeconds() {
@@ -157,9 +156,8 @@ public final class ObjectivesCache implements Objectives.Source {
     return past.shown()
         .aroundThePeak(history)
         .filter(any -> asked.latency().isEmpty())
-        .map(
-            steps ->
-                source.outcomes(asked.target(), asked.latency(), steps).thenApply(past::refinedBy))
+        .map(steps ->
+            source.outcomes(asked.target(), asked.latency(), steps).thenApply(past::refinedBy))
         .orElseGet(() -> CompletableFuture.completedStage(past));
   }
 

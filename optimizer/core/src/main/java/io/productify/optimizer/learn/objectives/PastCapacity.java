@@ -25,15 +25,13 @@ public record PastCapacity(
     return history
         .column(UsageHistory.Usage.RUNNING)
         .map(MetricsWindow::filled)
-        .flatMap(
-            counts ->
-                shownBy(history, serviceLevel, latency)
-                    .map(
-                        capacity -> {
-                          PastHours past = new PastHours(history, capacity, serviceLevel);
-                          return new PastCapacity(
-                              capacity, newest(counts), past.hours(), past.concurrency());
-                        }));
+        .flatMap(counts ->
+            shownBy(history, serviceLevel, latency)
+                .map(capacity -> {
+                  PastHours past = new PastHours(history, capacity, serviceLevel);
+                  return new PastCapacity(
+                      capacity, newest(counts), past.hours(), past.concurrency());
+                }));
   }
 
   /**

@@ -30,9 +30,8 @@ public record PastWork(UsageHistory history) {
   /** Returns that rate, or the higher estimate at which a worker is half busy. */
   public Optional<LatencyCapacity> capacity() {
     return proven()
-        .map(
-            rate ->
-                rate.withoutWaiting(
-                    new Percentile(50).evaluate(history.points(Usage.RESPONSE_SECONDS))));
+        .map(rate ->
+            rate.withoutWaiting(
+                new Percentile(50).evaluate(history.points(Usage.RESPONSE_SECONDS))));
   }
 }

@@ -60,11 +60,10 @@ record Gaps(List<Gap> spans, boolean readable, int attempts) {
    */
   Gaps read(Optional<Outcomes.Span> asked, Gap skipped, long oldest) {
     List<Gap> all = new ArrayList<>(spans);
-    asked.ifPresent(
-        piece -> {
-          Gap newest = all.remove(all.size() - 1);
-          all.add(new Gap(newest.from(), newest.until() - piece.seconds()));
-        });
+    asked.ifPresent(piece -> {
+      Gap newest = all.remove(all.size() - 1);
+      all.add(new Gap(newest.from(), newest.until() - piece.seconds()));
+    });
     all.add(skipped);
     all.removeIf(gap -> gap.until() <= Math.max(oldest, gap.from()));
     return new Gaps(

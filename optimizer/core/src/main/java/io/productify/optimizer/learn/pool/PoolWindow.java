@@ -64,11 +64,10 @@ public final class PoolWindow {
     this.scraped =
         window
             .column(Series.BUSY_WORKERS)
-            .orElseGet(
-                () ->
-                    IntStream.range(0, known.length)
-                        .mapToDouble(i -> counted[i] >= 0 ? work[i] : Double.NaN)
-                        .toArray());
+            .orElseGet(() ->
+                IntStream.range(0, known.length)
+                    .mapToDouble(i -> counted[i] >= 0 ? work[i] : Double.NaN)
+                    .toArray());
     double[] timed = window.column(Series.RESPONSE_TIME).orElse(new double[known.length]);
     this.answers = new double[known.length];
     Arrays.setAll(answers, i -> timed[i] > 0 ? scraped[i] / timed[i] : Double.NaN);
@@ -159,12 +158,11 @@ public final class PoolWindow {
     double[] changes =
         IntStream.range(Math.max(2 * length, values.length - points(SPANS * 60)), values.length)
             .filter(end -> answers[end - 2 * length] > 0)
-            .mapToDouble(
-                end ->
-                    Math.abs(
-                        StatUtils.mean(values, end - length, length)
-                                / StatUtils.mean(values, end - 2 * length, length)
-                            - 1))
+            .mapToDouble(end ->
+                Math.abs(
+                    StatUtils.mean(values, end - length, length)
+                            / StatUtils.mean(values, end - 2 * length, length)
+                        - 1))
             .filter(Double::isFinite)
             .sorted()
             .toArray();

@@ -99,16 +99,13 @@ public record ShownCapacity(
    */
   public Optional<TimeGrid> aroundThePeak(UsageHistory history) {
     return IntStream.range(1, history.grid().length())
-        .filter(
-            i ->
-                peaks.stream()
-                    .anyMatch(peak -> peak.rate() == servedAt(history, i).rateAt(seconds)))
-        .mapToObj(
-            i ->
-                new TimeGrid(
-                    history.grid().epochSecondAt(i) - 2L * STEP_SECONDS,
-                    FINE_STEP_SECONDS,
-                    4 * STEP_SECONDS / FINE_STEP_SECONDS))
+        .filter(i ->
+            peaks.stream().anyMatch(peak -> peak.rate() == servedAt(history, i).rateAt(seconds)))
+        .mapToObj(i ->
+            new TimeGrid(
+                history.grid().epochSecondAt(i) - 2L * STEP_SECONDS,
+                FINE_STEP_SECONDS,
+                4 * STEP_SECONDS / FINE_STEP_SECONDS))
         .findFirst();
   }
 
@@ -147,16 +144,15 @@ public record ShownCapacity(
   private static boolean wereFull(UsageHistory history, List<Integer> points) {
     double[] changes =
         points.stream()
-            .mapToDouble(
-                i -> {
-                  double requests =
-                      history.at(Usage.REPLICA_RATE, i)
-                          * history.at(Usage.RUNNING, i)
-                          * history.grid().stepSeconds();
-                  return Math.abs(
-                          servedAt(history, i - 1).workers() / servedAt(history, i).workers() - 1)
-                      * Math.sqrt(requests);
-                })
+            .mapToDouble(i -> {
+              double requests =
+                  history.at(Usage.REPLICA_RATE, i)
+                      * history.at(Usage.RUNNING, i)
+                      * history.grid().stepSeconds();
+              return Math.abs(
+                      servedAt(history, i - 1).workers() / servedAt(history, i).workers() - 1)
+                  * Math.sqrt(requests);
+            })
             .toArray();
     return !(new Median().evaluate(changes) > PoolWindow.RESTING);
   }
@@ -211,10 +207,8 @@ public record ShownCapacity(
     double highest = peaks.stream().mapToDouble(Served::rate).max().orElse(0);
     List<Served> kept =
         peaks.stream()
-            .filter(
-                peak ->
-                    peak.rate() == highest
-                        || peak.workers() <= Slowness.FACTOR * seconds * peak.rate())
+            .filter(peak ->
+                peak.rate() == highest || peak.workers() <= Slowness.FACTOR * seconds * peak.rate())
             .toList();
     boolean waits = kept.size() < peaks.size() && slowEpochSecond > 0;
     if (waits && Math.abs(epochSecond - slowEpochSecond) < Duration.ofDays(1).toSeconds()) {

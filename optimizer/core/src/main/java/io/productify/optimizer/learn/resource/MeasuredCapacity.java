@@ -108,24 +108,21 @@ public record MeasuredCapacity(
   public Optional<Resource> setting(double capacity) {
     return earlierTarget
         .filter(any -> includesHeadroom(capacity))
-        .or(
-            () ->
-                resources.stream()
-                    .filter(
-                        each ->
-                            each.rateAt(each.ceiling()) == capacity
-                                || each.rateAt(each.target()) == capacity)
-                    .findFirst());
+        .or(() ->
+            resources.stream()
+                .filter(each ->
+                    each.rateAt(each.ceiling()) == capacity
+                        || each.rateAt(each.target()) == capacity)
+                .findFirst());
   }
 
   /** Returns the load for which replicas of a capacity also have room for the fixed use. */
   public double withFixedUse(double requestsPerSecond, double capacity) {
     return resources.stream()
         .filter(any -> requestsPerSecond > 0)
-        .mapToDouble(
-            each ->
-                (requestsPerSecond + each.demand().fixedLoad())
-                    * Math.min(1, capacity / each.rateAt(each.target())))
+        .mapToDouble(each ->
+            (requestsPerSecond + each.demand().fixedLoad())
+                * Math.min(1, capacity / each.rateAt(each.target())))
         .reduce(requestsPerSecond, Math::max);
   }
 

@@ -243,11 +243,10 @@ public final class ModelWindow {
     double gaveUp =
         hasBacklog(i)
             ? IntStream.rangeClosed(Math.max(0, i - 2 * GROWTH_SECONDS / grid.stepSeconds()), i)
-                .mapToDouble(
-                    j ->
-                        hasBacklog(j)
-                            ? waiting[j] / firstTokenTime[j] - firstTokens[j] - Math.abs(growth(j))
-                            : 0)
+                .mapToDouble(j ->
+                    hasBacklog(j)
+                        ? waiting[j] / firstTokenTime[j] - firstTokens[j] - Math.abs(growth(j))
+                        : 0)
                 .min()
                 .orElseThrow()
             : 0;

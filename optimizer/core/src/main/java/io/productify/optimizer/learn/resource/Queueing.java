@@ -50,10 +50,9 @@ public record Queueing(double slots) {
   public double target(
       double fullRate, double unloadedSeconds, Optional<LatencyObjective> latency) {
     if (latency.isEmpty()) {
-      return highest(
-          utilization ->
-              waiting(utilization)
-                  <= Math.max(1, (Slowness.KNEE - 1) * utilization * fullRate * unloadedSeconds));
+      return highest(utilization ->
+          waiting(utilization)
+              <= Math.max(1, (Slowness.KNEE - 1) * utilization * fullRate * unloadedSeconds));
     }
     double seconds =
         Math.max(

@@ -28,19 +28,16 @@ record LinkedLoad(FoundLoad load, String objects) {
     List<ProxyNames.Name> names = proxies.all();
     List<FoundLoad> near =
         loads.stream()
-            .filter(
-                load ->
-                    load.isCountedByProxy()
-                        && (load.namespace().isEmpty()
-                            || load.namespace().equals(proxies.namespace())))
+            .filter(load ->
+                load.isCountedByProxy()
+                    && (load.namespace().isEmpty() || load.namespace().equals(proxies.namespace())))
             .sorted(Comparator.comparing(load -> load.load().name()))
             .toList();
     List<LinkedLoad> sums =
         Arrays.stream(ProxyNames.Counter.values())
-            .flatMap(
-                counter ->
-                    sum(near, names.stream().filter(name -> name.counter() == counter).toList())
-                        .stream())
+            .flatMap(counter ->
+                sum(near, names.stream().filter(name -> name.counter() == counter).toList())
+                    .stream())
             .filter(sum -> sum.load.load().text().length() <= LONGEST_NAME)
             .toList();
     double most = sums.stream().mapToDouble(LinkedLoad::rate).max().orElse(0);
@@ -58,10 +55,9 @@ record LinkedLoad(FoundLoad load, String objects) {
             .map(name -> chosen.substring(0, begin) + name)
             .toList();
     return sum(loads.stream().filter(load -> parts.contains(load.load().text())).toList(), names)
-        .filter(
-            any ->
-                parts.stream()
-                    .allMatch(part -> names.stream().anyMatch(name -> name.load().test(part))))
+        .filter(any ->
+            parts.stream()
+                .allMatch(part -> names.stream().anyMatch(name -> name.load().test(part))))
         .map(sum -> new LinkedLoad(sum.load.named(chosen.substring(begin)), sum.objects));
   }
 

@@ -34,14 +34,13 @@ public record LoadChoice(List<FoundLoad> loads) {
   /** Returns the load to plan by; empty if there is no load of requests. */
   public Optional<FoundLoad> best() {
     return ofAModel()
-        .or(
-            () ->
-                loads.stream()
-                    .filter(FoundLoad::isCountedByProxy)
-                    .filter(this::hasAllTraffic)
-                    .min(
-                        Comparator.comparing((FoundLoad load) -> !load.load().isOfAMesh())
-                            .thenComparingDouble(load -> -rate(load))))
+        .or(() ->
+            loads.stream()
+                .filter(FoundLoad::isCountedByProxy)
+                .filter(this::hasAllTraffic)
+                .min(
+                    Comparator.comparing((FoundLoad load) -> !load.load().isOfAMesh())
+                        .thenComparingDouble(load -> -rate(load))))
         .or(this::inside)
         .or(this::proxy);
   }

@@ -42,21 +42,17 @@ public record ServiceLoads(List<FoundLoad> all) {
   /** Returns the counters with the longest name that fits; none if that is of several services. */
   private List<FoundLoad> behind(FoundLoad proxy) {
     return LoadNames.of(proxy).stream()
-        .map(
-            name ->
-                all.stream()
-                    .filter(load -> load.isCountedInside() && fits(load, proxy, name))
-                    .toList())
+        .map(name ->
+            all.stream().filter(load -> load.isCountedInside() && fits(load, proxy, name)).toList())
         .filter(found -> !found.isEmpty())
         .findFirst()
-        .filter(
-            found ->
-                found.stream()
-                        .map(FoundLoad::namespace)
-                        .filter(namespace -> !namespace.isEmpty())
-                        .distinct()
-                        .count()
-                    <= 1)
+        .filter(found ->
+            found.stream()
+                    .map(FoundLoad::namespace)
+                    .filter(namespace -> !namespace.isEmpty())
+                    .distinct()
+                    .count()
+                <= 1)
         .orElse(List.of());
   }
 

@@ -34,9 +34,8 @@ public record WorkloadLoad(String namespace, String kind, String name, String ca
   static Optional<FoundLoad> among(List<FoundLoad> own, String chosen) {
     boolean busy =
         own.stream()
-            .anyMatch(
-                load ->
-                    load.isOfAModel() || load.requestsPerSecond() > BUSY_RATE * load.pods().size());
+            .anyMatch(load ->
+                load.isOfAModel() || load.requestsPerSecond() > BUSY_RATE * load.pods().size());
     LoadChoice choice = new LoadChoice(own);
     return own.stream()
         .filter(load -> load.load().text().equals(chosen))

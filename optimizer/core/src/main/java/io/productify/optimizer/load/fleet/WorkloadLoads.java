@@ -70,10 +70,9 @@ public final class WorkloadLoads {
     }
     if (isOfAnIngress(load)) {
       return linked
-          .map(
-              link ->
-                  "a proxy counts it for %s, by which requests reach these pods"
-                      .formatted(link.objects()))
+          .map(link ->
+              "a proxy counts it for %s, by which requests reach these pods"
+                  .formatted(link.objects()))
           .orElse("a proxy counts it under the workload's name");
     }
     return load.load().isOfAMesh()
@@ -92,10 +91,9 @@ public final class WorkloadLoads {
     return "its pods count no requests, and "
         + links.routes().stream()
             .findFirst()
-            .map(
-                route ->
-                    "Prometheus has no counter for %s %s: let it scrape that proxy"
-                        .formatted(route.kind(), route.name()))
+            .map(route ->
+                "Prometheus has no counter for %s %s: let it scrape that proxy"
+                    .formatted(route.kind(), route.name()))
             .orElse("no route is known that leads only to them");
   }
 }

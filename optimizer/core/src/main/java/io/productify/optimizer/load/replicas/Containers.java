@@ -95,17 +95,15 @@ record Containers(List<Container> each) {
   private double usable(ToDoubleFunction<Container> size) {
     return working()
         .filter(main -> size.applyAsDouble(main) > 0)
-        .map(
-            main ->
-                each.stream()
-                    .mapToDouble(
-                        one ->
-                            main.cores > 0
-                                ? Math.min(
-                                    size.applyAsDouble(one),
-                                    one.cores / main.cores * size.applyAsDouble(main))
-                                : size.applyAsDouble(one))
-                    .sum())
+        .map(main ->
+            each.stream()
+                .mapToDouble(one ->
+                    main.cores > 0
+                        ? Math.min(
+                            size.applyAsDouble(one),
+                            one.cores / main.cores * size.applyAsDouble(main))
+                        : size.applyAsDouble(one))
+                .sum())
         .orElse(Double.NaN);
   }
 
@@ -116,12 +114,11 @@ record Containers(List<Container> each) {
     return each.stream()
         .max(byUse)
         .filter(busiest -> busy && busiest.request == 0)
-        .or(
-            () ->
-                each.stream()
-                    .max(
-                        Comparator.comparingDouble(
-                                (Container one) -> one.request * (busy ? one.cores : 1))
-                            .thenComparing(byUse)));
+        .or(() ->
+            each.stream()
+                .max(
+                    Comparator.comparingDouble(
+                            (Container one) -> one.request * (busy ? one.cores : 1))
+                        .thenComparing(byUse)));
   }
 }

@@ -18,10 +18,8 @@ record Namesakes(List<Life> present, CallerCounts counts) {
     boolean readiness = all.stream().anyMatch(one -> one.newest().ready());
     return new Namesakes(
         all.stream()
-            .filter(
-                one ->
-                    one.newest().stays()
-                        && (readiness ? one.newest().ready() : one.newest().use() > 0))
+            .filter(one ->
+                one.newest().stays() && (readiness ? one.newest().ready() : one.newest().use() > 0))
             .toList(),
         counts);
   }
@@ -88,9 +86,8 @@ record Namesakes(List<Life> present, CallerCounts counts) {
     return found
         + own.map(LabelMatcher::label)
             .or(this::label)
-            .map(
-                label ->
-                    ": they differ in the label %s, so add that to load_matchers".formatted(label))
+            .map(label ->
+                ": they differ in the label %s, so add that to load_matchers".formatted(label))
             .orElse("")
         + own.map(guess -> " (%s is assumed)".formatted(LabelMatcher.text(List.of(guess))))
             .orElse("");

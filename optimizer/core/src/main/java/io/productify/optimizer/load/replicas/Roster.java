@@ -54,12 +54,11 @@ public final class Roster {
     }
     List<Life> lives =
         replicas.stream()
-            .map(
-                one ->
-                    one.life(
-                        grid,
-                        isPast(grid) ? Age.UNKNOWN : ages.getOrDefault(one.name(), Age.UNKNOWN),
-                        point -> readiness[point]))
+            .map(one ->
+                one.life(
+                    grid,
+                    isPast(grid) ? Age.UNKNOWN : ages.getOrDefault(one.name(), Age.UNKNOWN),
+                    point -> readiness[point]))
             .toList();
     if (!isPast(grid) && !lives.isEmpty()) {
       remember(lives);
@@ -72,9 +71,8 @@ public final class Roster {
     for (int i = 0; i < grid.length(); i++) {
       int point = i;
       valuesAt(ours, point, grid.epochSecondAt(point))
-          .forEach(
-              (series, value) ->
-                  columns.computeIfAbsent(series, any -> grid.missing())[point] = value);
+          .forEach((series, value) ->
+              columns.computeIfAbsent(series, any -> grid.missing())[point] = value);
     }
     if (!isPast(grid) && !ours.isEmpty()) {
       imbalance = imbalance.after(ours, grid);
@@ -112,10 +110,9 @@ public final class Roster {
     Namesakes namesakes = Namesakes.among(lives, counts);
     // Missing samples of the caller's replicas do not make the others its own.
     boolean unscraped =
-        own.filter(
-                known ->
-                    namesakes.count(known) == 0
-                        && lives.stream().anyMatch(one -> Namesakes.meets(one, known)))
+        own.filter(known ->
+                namesakes.count(known) == 0
+                    && lives.stream().anyMatch(one -> Namesakes.meets(one, known)))
             .isPresent();
     own = unscraped ? own : namesakes.own(own);
     int working =

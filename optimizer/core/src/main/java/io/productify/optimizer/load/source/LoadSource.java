@@ -98,10 +98,9 @@ public record LoadSource(
           naming,
           requests.without(dropped),
           endings.withCounters(wider),
-          responseTime.map(
-              time ->
-                  new ResponseTime(
-                      wider.apply(time.series()), time.histogram(), time.unitsPerSecond())),
+          responseTime.map(time ->
+              new ResponseTime(
+                  wider.apply(time.series()), time.histogram(), time.unitsPerSecond())),
           ready,
           poolSize,
           queue,

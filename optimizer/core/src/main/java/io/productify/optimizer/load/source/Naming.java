@@ -69,10 +69,9 @@ public record Naming(
   /** Returns one naming for each label. */
   public Stream<Naming> eachLabel() {
     return labels.stream()
-        .map(
-            label ->
-                new Naming(
-                    List.of(label), pattern, scopeLabels, namespaceLabel, serviceIsName, further));
+        .map(label ->
+            new Naming(
+                List.of(label), pattern, scopeLabels, namespaceLabel, serviceIsName, further));
   }
 
   /** Returns the naming of series whose namespace a scrape has renamed, as behind a collector. */
@@ -80,25 +79,22 @@ public record Naming(
     return namespaceLabel
         .filter(TARGET_LABELS::contains)
         .map(label -> EXPORTED + label)
-        .map(
-            label ->
-                new Naming(
-                    labels,
-                    pattern,
-                    scopeLabels,
-                    Optional.of(label),
-                    serviceIsName,
-                    List.of(new LabelMatcher(label, "!=", ""))));
+        .map(label ->
+            new Naming(
+                labels,
+                pattern,
+                scopeLabels,
+                Optional.of(label),
+                serviceIsName,
+                List.of(new LabelMatcher(label, "!=", ""))));
   }
 
   /** Returns the naming by which a namespace selects too; empty if this one does, or has none. */
   public Optional<Naming> inItsNamespace() {
     return Optional.of("namespace")
         .filter(label -> namespaceLabel.isEmpty() && scopeLabels.contains(label))
-        .map(
-            label ->
-                new Naming(
-                    labels, pattern, scopeLabels, Optional.of(label), serviceIsName, further));
+        .map(label ->
+            new Naming(labels, pattern, scopeLabels, Optional.of(label), serviceIsName, further));
   }
 
   /** Returns the regular expression of a label's value, given that of the name. */

@@ -25,9 +25,8 @@ public enum Sight {
     return Arrays.stream(values())
         .filter(sight -> sight.name().equalsIgnoreCase(text.strip()))
         .findAny()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "each entry must be waiting, refusals or abandonment, was " + text));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "each entry must be waiting, refusals or abandonment, was " + text));
   }
 }

@@ -37,14 +37,13 @@ public record NodeSettings(
    */
   public static Optional<NodeSettings> of(Map<PolicyField, Object> values) {
     return rule(values)
-        .map(
-            rule ->
-                new NodeSettings(
-                    rule,
-                    text(values, PolicyField.NODE_CLASS),
-                    text(values, PolicyField.NODE_POOL),
-                    text(values, PolicyField.NODE_DATACENTER),
-                    meta(values)));
+        .map(rule ->
+            new NodeSettings(
+                rule,
+                text(values, PolicyField.NODE_CLASS),
+                text(values, PolicyField.NODE_POOL),
+                text(values, PolicyField.NODE_DATACENTER),
+                meta(values)));
   }
 
   private static Optional<NodeRule> rule(Map<PolicyField, Object> values) {

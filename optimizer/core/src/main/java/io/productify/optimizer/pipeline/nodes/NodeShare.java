@@ -37,11 +37,8 @@ public record NodeShare(NodeSource source, Consumer<String> warnings)
     NodeSettings share = settings.get();
     return source
         .nodes(now)
-        .thenApply(
-            nodes ->
-                share.count(nodes).stream()
-                    .mapToObj(count -> target(share.rule(), count))
-                    .findFirst())
+        .thenApply(nodes ->
+            share.count(nodes).stream().mapToObj(count -> target(share.rule(), count)).findFirst())
         .exceptionally(failure -> Optional.empty());
   }
 

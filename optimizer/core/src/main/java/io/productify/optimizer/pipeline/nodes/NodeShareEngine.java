@@ -30,11 +30,10 @@ public final class NodeShareEngine implements Engine {
         problem
             .clusterSignals()
             .nodes()
-            .orElseThrow(
-                () ->
-                    new NoPlanException(
-                        "the nodes cannot be read, or the policy of this application sets no"
-                            + " node_percentage"));
+            .orElseThrow(() ->
+                new NoPlanException(
+                    "the nodes cannot be read, or the policy of this application sets no"
+                        + " node_percentage"));
     return Plan.constant(problem, view.replicas(), List.of(Plan.Note.grounds(view.grounds())));
   }
 }

@@ -165,15 +165,14 @@ public record ScaleInCheck(
     return others.entrySet().stream()
         .filter(other -> percent(other.getValue(), moved) >= rules.reboundPercent())
         .findFirst()
-        .map(
-            other ->
-                String.format(
-                    Locale.ROOT,
-                    "%s of node %s would be at %.1f %%, not below %.1f %%",
-                    resource,
-                    other.getKey(),
-                    percent(other.getValue(), moved),
-                    rules.reboundPercent()));
+        .map(other ->
+            String.format(
+                Locale.ROOT,
+                "%s of node %s would be at %.1f %%, not below %.1f %%",
+                resource,
+                other.getKey(),
+                percent(other.getValue(), moved),
+                rules.reboundPercent()));
   }
 
   private static double percent(Use use, double moved) {

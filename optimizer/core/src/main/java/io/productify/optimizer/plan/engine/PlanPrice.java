@@ -99,16 +99,15 @@ public record PlanPrice(
     return problem
         .workload()
         .deferrable()
-        .map(
-            stream -> {
-              double backlog = stream.initialBacklog();
-              double carried = 0;
-              for (int t = 0; t < queueServed.length; t++) {
-                backlog += stream.arrivals()[t] - queueServed[t];
-                carried += Math.max(0, backlog);
-              }
-              return carried * problem.prices().carry();
-            })
+        .map(stream -> {
+          double backlog = stream.initialBacklog();
+          double carried = 0;
+          for (int t = 0; t < queueServed.length; t++) {
+            backlog += stream.arrivals()[t] - queueServed[t];
+            carried += Math.max(0, backlog);
+          }
+          return carried * problem.prices().carry();
+        })
         .orElse(0.0);
   }
 }

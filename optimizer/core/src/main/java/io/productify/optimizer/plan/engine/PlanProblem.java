@@ -60,11 +60,10 @@ public record PlanProblem(
         }
         requireAmounts("coverage", step);
       }
-      deferrable.ifPresent(
-          stream -> {
-            requireAmounts("arrivals", stream.arrivals());
-            requireAmounts("initial backlog", stream.initialBacklog());
-          });
+      deferrable.ifPresent(stream -> {
+        requireAmounts("arrivals", stream.arrivals());
+        requireAmounts("initial backlog", stream.initialBacklog());
+      });
     }
 
     private static void requireAmounts(String name, double... values) {

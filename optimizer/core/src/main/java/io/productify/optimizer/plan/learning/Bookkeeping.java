@@ -75,13 +75,12 @@ record Bookkeeping(
   private Optional<Booking.Requests> backfill(boolean shed) {
     return before
         .backfill(context.time())
-        .flatMap(
-            span ->
-                newest
-                    .outcomes()
-                    .flatMap(Outcomes::backfill)
-                    .map(earlier -> newest.alone(earlier, span.seconds()))
-                    .map(seen -> requests(shed ? seen : seen.withRefused(0), span.ageSeconds())));
+        .flatMap(span ->
+            newest
+                .outcomes()
+                .flatMap(Outcomes::backfill)
+                .map(earlier -> newest.alone(earlier, span.seconds()))
+                .map(seen -> requests(shed ? seen : seen.withRefused(0), span.ageSeconds())));
   }
 
   private static Booking.Requests requests(Interval seen, long ageSeconds) {

@@ -39,27 +39,25 @@ public record Incident(String symptom, Outlook outlook) {
   static Optional<Incident> of(Saturation saturation, Saturation.Snapshot use, String cpuLimit) {
     return saturation
         .remark(use)
-        .map(
-            any ->
-                new Incident(
-                    "replicas have reached their "
-                        + use.limit()
-                        + (use.resource().equals(Resource.CPU) ? " of " + cpuLimit : ""),
-                    !saturation.test().isOpen() && !saturation.hidesLoad(use)));
+        .map(any ->
+            new Incident(
+                "replicas have reached their "
+                    + use.limit()
+                    + (use.resource().equals(Resource.CPU) ? " of " + cpuLimit : ""),
+                !saturation.test().isOpen() && !saturation.hidesLoad(use)));
   }
 
   /** Returns the backlog of model servers, if they had one in the last seconds. */
   static Optional<Incident> ofWaitingRequests(ModelWindow servers, int seconds) {
     return Optional.of(servers)
         .filter(any -> servers.hadBacklog(seconds))
-        .map(
-            any ->
-                new Incident(
-                    "%d requests wait, and a first token takes %s s"
-                        .formatted(
-                            Math.round(servers.waiting()),
-                            ResponseTimes.twoDigits(servers.firstTokenSeconds())),
-                    Outlook.OPEN));
+        .map(any ->
+            new Incident(
+                "%d requests wait, and a first token takes %s s"
+                    .formatted(
+                        Math.round(servers.waiting()),
+                        ResponseTimes.twoDigits(servers.firstTokenSeconds())),
+                Outlook.OPEN));
   }
 
   /** Formats the limit of a replica's CPU. */

@@ -53,11 +53,10 @@ record InsideRequests(CountedRequests counted) implements LoadKind {
       MetricsReading reading, ResponseTimes times, Sources sources) {
     return sources
         .resources()
-        .thenCompose(
-            series ->
-                hasAPool(reading, series)
-                    ? counted.read(reading, times, sources, false)
-                    : withoutAPool(reading, times, sources, series));
+        .thenCompose(series ->
+            hasAPool(reading, series)
+                ? counted.read(reading, times, sources, false)
+                : withoutAPool(reading, times, sources, series));
   }
 
   /** A pool whose series are missing for some minutes still counts. */
@@ -79,15 +78,14 @@ record InsideRequests(CountedRequests counted) implements LoadKind {
       MetricsReading reading, ResponseTimes times, Sources sources, ResourceReadings series) {
     Optional<Outcomes> outcomes = counted.usableOutcomes(reading);
     return history(sources)
-        .thenApply(
-            history ->
-                (context, fleet, load) ->
-                    new PoolLearning(
-                            new ReplicaResources.Asked(context, fleet, load.past()),
-                            counted.learned(),
-                            new PoolLearning.Read(reading, outcomes, times, history, series))
-                        .lesson()
-                        .withFloorsOfTheLoad(context, fleet, load, times.capacity()));
+        .thenApply(history ->
+            (context, fleet, load) ->
+                new PoolLearning(
+                        new ReplicaResources.Asked(context, fleet, load.past()),
+                        counted.learned(),
+                        new PoolLearning.Read(reading, outcomes, times, history, series))
+                    .lesson()
+                    .withFloorsOfTheLoad(context, fleet, load, times.capacity()));
   }
 
   /** It is read once. A later history has the room that plans have left, and would ask for more. */

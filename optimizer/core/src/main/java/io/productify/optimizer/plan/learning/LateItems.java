@@ -50,16 +50,14 @@ record LateItems(
   /** Returns why the late share of the present is unknown; empty if it is known. */
   private Optional<String> untoldNow() {
     return blindness()
-        .or(
-            () ->
-                Optional.of(
-                        "items come to a topic that nobody reads: mend its consumer, or delete the group's offsets of it")
-                    .filter(any -> partitions.hasUnreadArrivals()))
-        .or(
-            () ->
-                Optional.of(Math.round(partitions.undecided()))
-                    .filter(held -> held > 0)
-                    .map("workers hold %d items, which may be due later"::formatted));
+        .or(() ->
+            Optional.of(
+                    "items come to a topic that nobody reads: mend its consumer, or delete the group's offsets of it")
+                .filter(any -> partitions.hasUnreadArrivals()))
+        .or(() ->
+            Optional.of(Math.round(partitions.undecided()))
+                .filter(held -> held > 0)
+                .map("workers hold %d items, which may be due later"::formatted));
   }
 
   private long windowSeconds() {
@@ -77,10 +75,9 @@ record LateItems(
         Math.min(promisedSeconds, windowSeconds())
             * (1 - context.parameters().serviceLevel() / 100);
     return untoldNow()
-        .or(
-            () ->
-                Optional.of(past.seconds())
-                    .filter(seconds -> seconds > allowed)
-                    .map("the series could not tell it for %d s"::formatted));
+        .or(() ->
+            Optional.of(past.seconds())
+                .filter(seconds -> seconds > allowed)
+                .map("the series could not tell it for %d s"::formatted));
   }
 }

@@ -56,15 +56,14 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
   public Optional<Outcomes.Query> outcomes() {
     return new CountedRequests(asked, learned)
         .outcomes()
-        .map(
-            query ->
-                new Outcomes.Query(
-                    query.seconds(),
-                    query.latencySeconds(),
-                    query.ordered(),
-                    query.orderSeconds(),
-                    0,
-                    Optional.empty()));
+        .map(query ->
+            new Outcomes.Query(
+                query.seconds(),
+                query.latencySeconds(),
+                query.ordered(),
+                query.orderSeconds(),
+                0,
+                Optional.empty()));
   }
 
   private LatencyObjective objective() {
@@ -85,22 +84,20 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
             new CountedRequests(asked, learned).usableOutcomes(reading),
             times.baselineSeconds(),
             0);
-    return CompletableFuture.completedStage(
-        (context, fleet, load) -> {
-          Lesson lesson =
-              lesson(
-                  new Read(context, fleet, window, NewestInterval.of(context, learned, source)),
-                  load,
-                  reading.blindSpots());
-          MeasuredLoad tokens = lesson.need().work(load);
-          return new ScaleUps(context, fleet, learned.safety())
-              .checked(
-                  lesson,
-                  UtilizationGuard.Reading.of(
-                      tokens.latest(), lesson.need().perReplica().orElseThrow()))
-              .withFloorsOfTheLoad(
-                  context, fleet.withAtLeastOne(), tokens, Double.POSITIVE_INFINITY);
-        });
+    return CompletableFuture.completedStage((context, fleet, load) -> {
+      Lesson lesson =
+          lesson(
+              new Read(context, fleet, window, NewestInterval.of(context, learned, source)),
+              load,
+              reading.blindSpots());
+      MeasuredLoad tokens = lesson.need().work(load);
+      return new ScaleUps(context, fleet, learned.safety())
+          .checked(
+              lesson,
+              UtilizationGuard.Reading.of(
+                  tokens.latest(), lesson.need().perReplica().orElseThrow()))
+          .withFloorsOfTheLoad(context, fleet.withAtLeastOne(), tokens, Double.POSITIVE_INFINITY);
+    });
   }
 
   private record Read(
@@ -139,32 +136,28 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
     Batching batching =
         counted
             .filter(any -> !backlog && load.quality().measuresLoad())
-            .flatMap(
-                seen ->
-                    replica.map(
-                        mean ->
-                            measured.counting(
-                                mean.slack(
-                                    servers.perReplica(tokens.requestsPerSecond(), seen.seconds),
-                                    objective().seconds()),
-                                seen.all,
-                                seen.late)))
+            .flatMap(seen ->
+                replica.map(mean ->
+                    measured.counting(
+                        mean.slack(
+                            servers.perReplica(tokens.requestsPerSecond(), seen.seconds),
+                            objective().seconds()),
+                        seen.all,
+                        seen.late)))
             .orElse(measured);
     PlanningParameters parameters = read.context.parameters();
     Optional<ModelCapacity> capacity =
-        replica.flatMap(
-            mean ->
-                ModelCapacity.of(
-                    batching,
-                    mean,
-                    new ModelCapacity.Objectives(
-                        objective(),
-                        parameters.interTokenSeconds(),
-                        parameters.concurrencyPerReplica()),
-                    load.past()
-                        .history()
-                        .meanChangeWithin(
-                            parameters.startupDelaySteps() * load.grid().stepSeconds())));
+        replica.flatMap(mean ->
+            ModelCapacity.of(
+                batching,
+                mean,
+                new ModelCapacity.Objectives(
+                    objective(),
+                    parameters.interTokenSeconds(),
+                    parameters.concurrencyPerReplica()),
+                load.past()
+                    .history()
+                    .meanChangeWithin(parameters.startupDelaySteps() * load.grid().stepSeconds())));
     // Without a capacity a floor keeps the count. A replica is then taken to serve twice the whole
     // load, so that only a forecast of far more adds any.
     ModelNeed need =

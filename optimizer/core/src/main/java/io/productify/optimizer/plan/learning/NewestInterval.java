@@ -60,11 +60,10 @@ record NewestInterval(
             : 0;
     StartupTime startup =
         outcomes
-            .map(
-                read ->
-                    learned
-                        .startup()
-                        .after(running, read.replicas(), context.now().getEpochSecond(), typed))
+            .map(read ->
+                learned
+                    .startup()
+                    .after(running, read.replicas(), context.now().getEpochSecond(), typed))
             .orElse(learned.startup());
     int serving =
         startup.serving(

@@ -333,13 +333,10 @@ final class PoolLearning {
     int needed =
         IntStream.range(0, parameters.learnsCapacity() ? PoolWindow.MINUTES + 1 : 0)
             .filter(ago -> window.loadOfMinute(ago) > 0)
-            .map(
-                ago ->
-                    (int)
-                        Math.ceil(
-                            slack
-                                * window.loadOfMinute(ago)
-                                / rate(pool, window.secondsOfMinute(ago))))
+            .map(ago ->
+                (int)
+                    Math.ceil(
+                        slack * window.loadOfMinute(ago) / rate(pool, window.secondsOfMinute(ago))))
             .max()
             .orElse(0);
     int held =

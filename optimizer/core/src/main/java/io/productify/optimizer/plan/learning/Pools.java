@@ -53,11 +53,10 @@ record Pools(
         exported.stream()
             .filter(each -> each.holdsRequests() && fits(each))
             .findAny()
-            .or(
-                () ->
-                    load.level(Series.POOL_SIZE)
-                        .flatMap(size -> byResponseTimes("threads", size))
-                        .filter(Pools::fits));
+            .or(() ->
+                load.level(Series.POOL_SIZE)
+                    .flatMap(size -> byResponseTimes("threads", size))
+                    .filter(Pools::fits));
     if (stated.isEmpty()) {
       return own;
     }
@@ -89,12 +88,10 @@ record Pools(
   private Optional<ResourceUse> byResponseTimes(String name, double size) {
     double[] rates = load.column(Series.REQUEST_RATE).orElseThrow();
     return load.column(Series.RESPONSE_TIME)
-        .map(
-            seconds ->
-                IntStream.range(Math.max(0, rates.length - POINTS), rates.length)
-                    .mapToDouble(
-                        i -> rates[i] == 0 ? 0 : rates[i] * seconds[i] / Math.max(1, replicas))
-                    .toArray())
+        .map(seconds ->
+            IntStream.range(Math.max(0, rates.length - POINTS), rates.length)
+                .mapToDouble(i -> rates[i] == 0 ? 0 : rates[i] * seconds[i] / Math.max(1, replicas))
+                .toArray())
         .map(busy -> new ResourceUse(name, size, busy, true));
   }
 

@@ -36,19 +36,17 @@ record QueueItems(PlanningContext asked, Learned learned) implements LoadKind {
     return sources
         .metrics()
         .readQueue(asked.target(), seconds, asked.now())
-        .thenApply(
-            read ->
-                new QueueLearning.Read(
-                    requireASample(read),
-                    times,
-                    earlier(sources),
-                    sources.budgetLeft(),
-                    arrivals.window().quality(),
-                    arrivals.blindSpots()))
-        .thenApply(
-            read ->
-                (context, fleet, load) ->
-                    new QueueLearning(context, learned, read).lesson(fleet, load));
+        .thenApply(read ->
+            new QueueLearning.Read(
+                requireASample(read),
+                times,
+                earlier(sources),
+                sources.budgetLeft(),
+                arrivals.window().quality(),
+                arrivals.blindSpots()))
+        .thenApply(read ->
+            (context, fleet, load) ->
+                new QueueLearning(context, learned, read).lesson(fleet, load));
   }
 
   /**

@@ -323,13 +323,11 @@ final class QueueLearning {
     return reading
         .doubt()
         .filter(any -> running > 0)
-        .or(
-            () ->
-                Optional.of("the backlog has no newest sample")
-                    .filter(
-                        why ->
-                            reading.grid().endEpochSecond() - end
-                                >= (long) FRESH_STEPS * backlog.stepSeconds()));
+        .or(() ->
+            Optional.of("the backlog has no newest sample")
+                .filter(why ->
+                    reading.grid().endEpochSecond() - end
+                        >= (long) FRESH_STEPS * backlog.stepSeconds()));
   }
 
   private List<String> remarks() {

@@ -153,10 +153,9 @@ final class ReplicaResources {
     Saturation.Snapshot ofCpu = scaleUps.use(cpu);
     return pooled.stream()
         .filter(any -> !requests.seesWaiting)
-        .map(
-            pool ->
-                new Saturation.Snapshot(
-                    pool.name(), end, since(LAG_SECONDS).fewest(), lasting(pool), 0))
+        .map(pool ->
+            new Saturation.Snapshot(
+                pool.name(), end, since(LAG_SECONDS).fewest(), lasting(pool), 0))
         .reduce(ofCpu, (one, other) -> other.share() >= one.share() ? other : one);
   }
 
@@ -218,13 +217,12 @@ final class ReplicaResources {
     return interval()
         .filter(each -> warm && !requests.inflated && each.most() > 0 && each.load() > 0)
         .filter(each -> isSteady(since(each.seconds() + LAG_SECONDS)))
-        .map(
-            each ->
-                new Usage(
-                    each.seconds(),
-                    each.seconds() * each.load(),
-                    each.seconds() * each.most() * mean(useOfOne, each.seconds()),
-                    each.seconds() * each.load() * each.responseSeconds()))
+        .map(each ->
+            new Usage(
+                each.seconds(),
+                each.seconds() * each.load(),
+                each.seconds() * each.most() * mean(useOfOne, each.seconds()),
+                each.seconds() * each.load() * each.responseSeconds()))
         .filter(usage -> usage.use() >= 0)
         .map(known::after)
         .orElse(known);
@@ -288,21 +286,19 @@ final class ReplicaResources {
             .orElse(cpu.highestShare() * limit);
     Stream<UtilizationGuard.Use> ofCpu =
         cpu.warmCores().stream()
-            .mapToObj(
-                cores ->
-                    new UtilizationGuard.Use(
-                        CPU, cores, cpu.lastingCores(), useAt(allowedRate, CPU), ceiling, limit));
+            .mapToObj(cores ->
+                new UtilizationGuard.Use(
+                    CPU, cores, cpu.lastingCores(), useAt(allowedRate, CPU), ceiling, limit));
     Stream<UtilizationGuard.Use> ofPools =
         pooled.stream()
-            .map(
-                pool ->
-                    new UtilizationGuard.Use(
-                        pool.name(),
-                        used(pool),
-                        lasting(pool) * pool.limit(),
-                        useAt(allowedRate, Pools.keyOf(pool)),
-                        Resource.HIGHEST_UTILIZATION * pool.limit(),
-                        pool.limit()));
+            .map(pool ->
+                new UtilizationGuard.Use(
+                    pool.name(),
+                    used(pool),
+                    lasting(pool) * pool.limit(),
+                    useAt(allowedRate, Pools.keyOf(pool)),
+                    Resource.HIGHEST_UTILIZATION * pool.limit(),
+                    pool.limit()));
     return new UtilizationGuard.Reading(
         load,
         allowedRate,
@@ -315,9 +311,8 @@ final class ReplicaResources {
     return demands
         .of(resource)
         .demand()
-        .map(
-            demand ->
-                rate * demand.perRequest() + demand.fixed() / Math.max(1, asked.fleet.running()))
+        .map(demand ->
+            rate * demand.perRequest() + demand.fixed() / Math.max(1, asked.fleet.running()))
         .orElse(Double.POSITIVE_INFINITY);
   }
 
@@ -409,9 +404,8 @@ final class ReplicaResources {
   Stream<String> sentences() {
     return Stream.of(
             cpu.warmCores().stream()
-                .mapToObj(
-                    cores ->
-                        CpuReason.besideRequests(cores, unit(), cpu.usable(request()), cpuFactor()))
+                .mapToObj(cores ->
+                    CpuReason.besideRequests(cores, unit(), cpu.usable(request()), cpuFactor()))
                 .findAny(),
             CpuReason.ofTheBusiest(cpu),
             saturation.remark(fullest))

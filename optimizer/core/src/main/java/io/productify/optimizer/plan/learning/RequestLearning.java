@@ -294,10 +294,8 @@ final class RequestLearning {
 
   private double usedShare(Optional<Capacity> capacity) {
     return capacity
-        .map(
-            known ->
-                Math.min(
-                    learner.usedShare(known.requestsPerSecond(), conditions), known.usedShare()))
+        .map(known ->
+            Math.min(learner.usedShare(known.requestsPerSecond(), conditions), known.usedShare()))
         .orElse(1.0);
   }
 
@@ -311,10 +309,9 @@ final class RequestLearning {
     newest
         .requests()
         .filter(any -> sample.isPresent())
-        .ifPresent(
-            each ->
-                learner.begin(
-                    recently(each.load()) / Math.max(running, each.fewest()), conditions, end));
+        .ifPresent(each ->
+            learner.begin(
+                recently(each.load()) / Math.max(running, each.fewest()), conditions, end));
     if (newest.requests().isPresent() && sample.isEmpty()) {
       learner.observeNoRequest();
     }
@@ -328,10 +325,8 @@ final class RequestLearning {
     causes =
         causes.plus(
             sample
-                .map(
-                    each ->
-                        learner.observe(
-                            each, turnover(each.seconds(), each.replicas()), conditions))
+                .map(each ->
+                    learner.observe(each, turnover(each.seconds(), each.replicas()), conditions))
                 .orElse(Causes.NONE));
 
     RecurringPeaks peaks = new RecurringPeaks(means, learner, conditions);
@@ -445,26 +440,25 @@ final class RequestLearning {
             : learned.rollback();
     int span = newest.outcomes().map(Outcomes::spanSeconds).orElse(0);
     return judged
-        .map(
-            each ->
-                before.after(
-                    new Observation(
-                        each,
-                        span,
-                        expectsWork || turnover(each.seconds(), each.fewest()).mayBeCold()
-                            ? 0
-                            : read.times.seconds()
-                                / (learner.hasRoom() ? Slowness.FACTOR : resources.cpuFactor()),
-                        each.most() > 0 && !learner.isTrying() && !learner.isLoadInflated()
-                            ? newest
-                                .intervals()
-                                .serving()
-                                .since(end - Math.max(span, each.seconds()))
-                                .most()
-                            : 0,
-                        running + context.request().counts().pending(),
-                        parameters.serviceLevel(),
-                        parameters.learnsCapacity())))
+        .map(each ->
+            before.after(
+                new Observation(
+                    each,
+                    span,
+                    expectsWork || turnover(each.seconds(), each.fewest()).mayBeCold()
+                        ? 0
+                        : read.times.seconds()
+                            / (learner.hasRoom() ? Slowness.FACTOR : resources.cpuFactor()),
+                    each.most() > 0 && !learner.isTrying() && !learner.isLoadInflated()
+                        ? newest
+                            .intervals()
+                            .serving()
+                            .since(end - Math.max(span, each.seconds()))
+                            .most()
+                        : 0,
+                    running + context.request().counts().pending(),
+                    parameters.serviceLevel(),
+                    parameters.learnsCapacity())))
         .orElse(before);
   }
 
@@ -485,11 +479,10 @@ final class RequestLearning {
     return Incident.of(
             note(tried),
             () -> harmed.isPresent() ? symptoms.of(harmed) : symptoms.before(learner.triedHarm()))
-        .or(
-            () ->
-                harmed
-                    .filter(any -> knownGood > running)
-                    .map(any -> new Incident(symptoms.of(harmed), Incident.Outlook.OPEN)));
+        .or(() ->
+            harmed
+                .filter(any -> knownGood > running)
+                .map(any -> new Incident(symptoms.of(harmed), Incident.Outlook.OPEN)));
   }
 
   /**
@@ -522,11 +515,10 @@ final class RequestLearning {
     }
     return seen.filter(symptoms::isDegraded)
         .filter(any -> learner.wasScaleUpIneffective(conditions.objective(), end))
-        .map(
-            any ->
-                Plan.Note.noRelief(
-                    symptoms.of(seen)
-                        + ", and more replicas did not help: scaling cannot restore the SLO"));
+        .map(any ->
+            Plan.Note.noRelief(
+                symptoms.of(seen)
+                    + ", and more replicas did not help: scaling cannot restore the SLO"));
   }
 
   private List<String> sentences() {

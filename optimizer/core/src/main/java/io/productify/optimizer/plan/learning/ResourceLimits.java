@@ -47,11 +47,10 @@ record ResourceLimits(
   /** A request alone is no limit. */
   Optional<Resource> ofCpu() {
     return statedCpu(parameters.maxCpuShare(), cpu.window.usable(cpu.request))
-        .or(
-            () ->
-                cpuOf(cpu.limit)
-                    .filter(any -> Double.isFinite(cpu.limit))
-                    .map(each -> queueing(each.atMost(cpu.window.highestShare()))));
+        .or(() ->
+            cpuOf(cpu.limit)
+                .filter(any -> Double.isFinite(cpu.limit))
+                .map(each -> queueing(each.atMost(cpu.window.highestShare()))));
   }
 
   /** The target of an HPA is a share of the requests of all containers. */
@@ -67,11 +66,10 @@ record ResourceLimits(
     Optional<String> off = when(!parameters.learnsCapacity(), "learn_capacity is false");
     Optional<String> withoutCpu =
         off.or(() -> when(!parameters.hasCpuWitness(), "cpu_witness is false"))
-            .or(
-                () ->
-                    when(
-                        cpu.window.warmCores().isEmpty() || cpu.request == 0,
-                        "no CPU use and request of a warm replica are known"));
+            .or(() ->
+                when(
+                    cpu.window.warmCores().isEmpty() || cpu.request == 0,
+                    "no CPU use and request of a warm replica are known"));
     Optional<String> withoutWorkers =
         off.or(() -> when(!measuresWorkers, "no response times or busy workers are measured"));
     return Stream.of(

@@ -97,11 +97,10 @@ public final class SlowResponses {
     this.last =
         state
             .trial()
-            .filter(
-                trial ->
-                    trial.hasHelped()
-                        ? Double.isFinite(state.cap().lifted(now))
-                        : !trial.isForgotten(now, patienceSeconds(context.horizon())));
+            .filter(trial ->
+                trial.hasHelped()
+                    ? Double.isFinite(state.cap().lifted(now))
+                    : !trial.isForgotten(now, patienceSeconds(context.horizon())));
   }
 
   /** Reads the processor use of the replicas only if requests may be waiting. */
@@ -129,11 +128,10 @@ public final class SlowResponses {
   /** Replicas that have helped against slow answers stay. */
   private Finding withoutQueue(Fleet fleet) {
     Optional<Trial> next =
-        last.map(
-            trial ->
-                !times.areSlow() && trial.isOpen() && replicas > trial.from()
-                    ? trial.ended(Trial.Result.HELPED, trial.to(), now)
-                    : trial);
+        last.map(trial ->
+            !times.areSlow() && trial.isOpen() && replicas > trial.from()
+                ? trial.ended(Trial.Result.HELPED, trial.to(), now)
+                : trial);
     int kept =
         next.filter(trial -> trial.isOpen() || trial.hasHelped()).map(this::wanted).orElse(0);
     boolean usual =
@@ -161,9 +159,8 @@ public final class SlowResponses {
     Trial.Reading reading = new Trial.Reading(now, replicas, rate, 1);
     Trial judged =
         last.flatMap(trial -> continued(trial, reading))
-            .orElseGet(
-                () ->
-                    new Trial(reading, Math.min(fleet.highestNext(), scaleUps.allowance().most())));
+            .orElseGet(() ->
+                new Trial(reading, Math.min(fleet.highestNext(), scaleUps.allowance().most())));
     Trial next =
         open && judged.isIneffective() && !busy
             ? judged.ended(judged.result(), judged.from(), now)
@@ -214,11 +211,10 @@ public final class SlowResponses {
   private Finding slowDependency(Fleet fleet, SignalReading.Sample cpu) {
     int used = (int) Math.ceil(replicas * cpu.value() / (SAFE_UTILIZATION * IDLE_PERCENT));
     int needed =
-        last.map(
-                trial ->
-                    trial.isIneffective()
-                        ? Math.min(used, trial.to())
-                        : Math.max(used, trial.hasHelped() ? wanted(trial) : 0))
+        last.map(trial ->
+                trial.isIneffective()
+                    ? Math.min(used, trial.to())
+                    : Math.max(used, trial.hasHelped() ? wanted(trial) : 0))
             .orElse(used);
     return new Finding(
         plannedWithBaseline(", but replicas use little of their processor: planned with "),

@@ -27,16 +27,14 @@ record Symptoms(Objective objective, ResponseTimes times) {
   String of(Optional<Interval> outcomes) {
     return outcomes
         .filter(read -> fails(read) && read.badShare() >= read.slowShare())
-        .map(
-            read ->
-                percent(read.badShare())
-                    + " of the requests "
-                    + (read.refused() > read.bad() ? "are refused" : "fail"))
-        .or(
-            () ->
-                outcomes
-                    .filter(this::isLate)
-                    .map(read -> percent(read.slowShare()) + " of the responses exceed latency_ms"))
+        .map(read ->
+            percent(read.badShare())
+                + " of the requests "
+                + (read.refused() > read.bad() ? "are refused" : "fail"))
+        .or(() ->
+            outcomes
+                .filter(this::isLate)
+                .map(read -> percent(read.slowShare()) + " of the responses exceed latency_ms"))
         .or(() -> outcomes.filter(this::isDegraded).map(read -> times.comparison()))
         .orElse("replicas seemed short");
   }

@@ -23,16 +23,15 @@ record UncountedRequests(PlanningContext asked, Learned learned) implements Load
       MetricsReading reading, ResponseTimes times, Sources sources) {
     return new SlowResponses(asked, times, learned.slowResponses())
         .readCpu(sources.cpuPercent())
-        .thenApply(
-            cpu ->
-                (context, fleet, load) -> {
-                  ScaleUps scaleUps = new ScaleUps(context, fleet, learned.safety());
-                  return scaleUps
-                      .checked(
-                          lesson(scaleUps, times, cpu),
-                          UtilizationGuard.Reading.of(load.latest(), times.capacity()))
-                      .withFloorsOfTheLoad(context, fleet, load, times.capacity());
-                });
+        .thenApply(cpu ->
+            (context, fleet, load) -> {
+              ScaleUps scaleUps = new ScaleUps(context, fleet, learned.safety());
+              return scaleUps
+                  .checked(
+                      lesson(scaleUps, times, cpu),
+                      UtilizationGuard.Reading.of(load.latest(), times.capacity()))
+                  .withFloorsOfTheLoad(context, fleet, load, times.capacity());
+            });
   }
 
   private Lesson lesson(ScaleUps scaleUps, ResponseTimes times, OptionalDouble cpuPercent) {

@@ -78,15 +78,14 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             .or(() -> reading.allocation().map(Allocation::cores))
             .filter(cores -> cores > 0)
             .orElseThrow(this::withoutARequest);
-    return CompletableFuture.completedStage(
-        (context, fleet, load) ->
-            lesson(new Read(context, fleet, load, cpu, request))
-                .with(
-                    Survival.of(
-                        context,
-                        fleet,
-                        learned.safety(),
-                        new Survival.Read(reading.window(), Optional.of(reading.window())))));
+    return CompletableFuture.completedStage((context, fleet, load) ->
+        lesson(new Read(context, fleet, load, cpu, request))
+            .with(
+                Survival.of(
+                    context,
+                    fleet,
+                    learned.safety(),
+                    new Survival.Read(reading.window(), Optional.of(reading.window())))));
   }
 
   private InvalidCapacityException withoutARequest() {
@@ -177,15 +176,14 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
         read.load.latest(),
         ceiling,
         cpu.each().stream()
-            .mapToObj(
-                cores ->
-                    new UtilizationGuard.Use(
-                        Resource.CPU,
-                        cores,
-                        read.cpu.lastingCores(),
-                        ceiling,
-                        ceiling,
-                        cpu.ceiling().limit()))
+            .mapToObj(cores ->
+                new UtilizationGuard.Use(
+                    Resource.CPU,
+                    cores,
+                    read.cpu.lastingCores(),
+                    ceiling,
+                    ceiling,
+                    cpu.ceiling().limit()))
             .toList(),
         tests);
   }

@@ -59,9 +59,8 @@ public final class CalendarLimits {
       return events.stream()
           .filter(event -> event.leastReplicas() > 0)
           .filter(event -> event.start().atZone(zone).toInstant().isBefore(until))
-          .filter(
-              event ->
-                  event.end().atZone(zone).withLaterOffsetAtOverlap().toInstant().isAfter(from))
+          .filter(event ->
+              event.end().atZone(zone).withLaterOffsetAtOverlap().toInstant().isAfter(from))
           .mapToInt(LocalCalendar.Event::leastReplicas)
           .max()
           .orElse(0);

@@ -30,13 +30,12 @@ final class UnusedSettings {
         unused.add(parameter.key());
       }
     }
-    policy.forEach(
-        (field, value) -> {
-          boolean used = need(field).map(engine.needs()::contains).orElse(true);
-          if (!used && !field.standard().equals(Optional.of(value))) {
-            unused.add(field.key());
-          }
-        });
+    policy.forEach((field, value) -> {
+      boolean used = need(field).map(engine.needs()::contains).orElse(true);
+      if (!used && !field.standard().equals(Optional.of(value))) {
+        unused.add(field.key());
+      }
+    });
     return unused;
   }
 

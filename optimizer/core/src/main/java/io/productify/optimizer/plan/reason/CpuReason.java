@@ -35,10 +35,9 @@ public final class CpuReason {
         + plan.problem()
             .terms()
             .headroom()
-            .map(
-                headroom ->
-                    RequestReason.needed(headroom, plan.problem(), plan.count(), cpu.unit())
-                        + Figures.kept(headroom, "", "", "of the work below the ceiling"))
+            .map(headroom ->
+                RequestReason.needed(headroom, plan.problem(), plan.count(), cpu.unit())
+                    + Figures.kept(headroom, "", "", "of the work below the ceiling"))
             .orElse("");
   }
 

@@ -39,20 +39,18 @@ public final class Figures {
     String remark = headroom.budgetRemark().isEmpty() ? "" : " (" + headroom.budgetRemark() + ")";
     String figures =
         slo.measured()
-            .map(
-                measured ->
-                    "%s in %s, %s %% %s%s"
-                        .formatted(
-                            good,
-                            length(slo.coveredSeconds())
-                                + (measured.inside() ? " (" + Sight.INSIDE + ")" : ""),
-                            percent(measured.lost(), RoundingMode.HALF_UP),
-                            lost + afterTests(measured.lostAfterTests()),
-                            measured.latency().isEmpty()
-                                ? ""
-                                : ", %s %% within latency_ms"
-                                    .formatted(
-                                        percent(measured.withinLatency(), RoundingMode.FLOOR))))
+            .map(measured ->
+                "%s in %s, %s %% %s%s"
+                    .formatted(
+                        good,
+                        length(slo.coveredSeconds())
+                            + (measured.inside() ? " (" + Sight.INSIDE + ")" : ""),
+                        percent(measured.lost(), RoundingMode.HALF_UP),
+                        lost + afterTests(measured.lostAfterTests()),
+                        measured.latency().isEmpty()
+                            ? ""
+                            : ", %s %% within latency_ms"
+                                .formatted(percent(measured.withinLatency(), RoundingMode.FLOOR))))
             .orElse("%s in %s (estimated)".formatted(estimated, length(slo.coveredSeconds())));
     // Rounded down, so that a missed promise never looks kept.
     return "; %s %% %s, %s".formatted(percent(slo.served(), RoundingMode.FLOOR), figures, left)

@@ -15,26 +15,24 @@ public final class ModelReason {
     return RequestReason.outlook(plan, ModelCapacity.UNIT)
         + ": %d %s".formatted(plan.count(), plan.count() == 1 ? "replica" : "replicas")
         + capacity
-            .map(
-                known ->
-                    " of %s %s, %s (%s)"
-                        .formatted(
-                            Figures.plain(known.tokensPerSecond()),
-                            ModelCapacity.UNIT,
-                            utilization(known),
-                            limit(known)))
+            .map(known ->
+                " of %s %s, %s (%s)"
+                    .formatted(
+                        Figures.plain(known.tokensPerSecond()),
+                        ModelCapacity.UNIT,
+                        utilization(known),
+                        limit(known)))
             .orElse(", whose token time is not measured yet")
         + plan.problem()
             .terms()
             .headroom()
-            .map(
-                headroom ->
-                    RequestReason.needed(headroom, plan.problem(), plan.count(), ModelCapacity.UNIT)
-                        + Figures.kept(
-                            headroom,
-                            "of the first tokens on time",
-                            "late for lack of replicas",
-                            "served"))
+            .map(headroom ->
+                RequestReason.needed(headroom, plan.problem(), plan.count(), ModelCapacity.UNIT)
+                    + Figures.kept(
+                        headroom,
+                        "of the first tokens on time",
+                        "late for lack of replicas",
+                        "served"))
             .orElse("");
   }
 

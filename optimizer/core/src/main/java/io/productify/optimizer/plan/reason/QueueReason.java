@@ -29,15 +29,14 @@ public final class QueueReason {
         + plan.problem()
             .terms()
             .headroom()
-            .map(
-                headroom ->
-                    "; "
-                        + headroom.grounds().get(0)
-                        + Figures.kept(
-                            headroom,
-                            "done within %d s".formatted(queue.maxWaitSeconds()),
-                            "late for lack of workers",
-                            "served"))
+            .map(headroom ->
+                "; "
+                    + headroom.grounds().get(0)
+                    + Figures.kept(
+                        headroom,
+                        "done within %d s".formatted(queue.maxWaitSeconds()),
+                        "late for lack of workers",
+                        "served"))
             .orElse("");
   }
 }

@@ -60,10 +60,9 @@ public final class RequestReason {
         + problem
             .terms()
             .headroom()
-            .map(
-                headroom ->
-                    needed(headroom, problem, plan.count(), UNIT)
-                        + Figures.kept(headroom, "good", "lost for lack of replicas", "served"))
+            .map(headroom ->
+                needed(headroom, problem, plan.count(), UNIT)
+                    + Figures.kept(headroom, "good", "lost for lack of replicas", "served"))
             .orElse("");
   }
 
@@ -163,13 +162,12 @@ public final class RequestReason {
   private static Optional<String> utilization(Capacity capacity) {
     return capacity
         .resource()
-        .map(
-            resource ->
-                "%s %d %% busy, target %d %%"
-                    .formatted(
-                        resource.name(),
-                        Math.round(100 * resource.utilization()),
-                        Math.round(100 * capacity.target(resource))));
+        .map(resource ->
+            "%s %d %% busy, target %d %%"
+                .formatted(
+                    resource.name(),
+                    Math.round(100 * resource.utilization()),
+                    Math.round(100 * capacity.target(resource))));
   }
 
   private static String measured(Capacity capacity) {
@@ -194,15 +192,14 @@ public final class RequestReason {
     String drop =
         capacity
             .drop()
-            .map(
-                last ->
-                    "; %s until %s%s"
-                        .formatted(
-                            significant(last.before()),
-                            last.release() ? "the release at " : "",
-                            CLOCK.format(
-                                Instant.ofEpochSecond(last.epochSecond())
-                                    .atZone(load.past().calendar().zone()))))
+            .map(last ->
+                "; %s until %s%s"
+                    .formatted(
+                        significant(last.before()),
+                        last.release() ? "the release at " : "",
+                        CLOCK.format(
+                            Instant.ofEpochSecond(last.epochSecond())
+                                .atZone(load.past().calendar().zone()))))
             .orElse("");
     Capacity.Evidence evidence = capacity.evidence();
     String figures =

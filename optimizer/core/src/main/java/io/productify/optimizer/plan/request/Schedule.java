@@ -47,13 +47,12 @@ public record Schedule(List<Window> windows, Optional<ZoneId> zone) {
           .datesUntil(today.plusDays(2))
           .filter(
               date -> days.contains(calendar.likeWeekday().getOrDefault(date, date.getDayOfWeek())))
-          .map(
-              date ->
-                  new LocalCalendar.Event(
-                      date.atTime(from),
-                      date.plusDays(to.isAfter(from) ? 0 : 1).atTime(to),
-                      1,
-                      limits.min()));
+          .map(date ->
+              new LocalCalendar.Event(
+                  date.atTime(from),
+                  date.plusDays(to.isAfter(from) ? 0 : 1).atTime(to),
+                  1,
+                  limits.min()));
     }
   }
 

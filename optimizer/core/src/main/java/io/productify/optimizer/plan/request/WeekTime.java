@@ -84,13 +84,11 @@ public final class WeekTime {
   public static Optional<ZoneId> zone(String text) {
     String name = text.strip();
     return Optional.ofNullable(ZONES.get(name.toLowerCase(Locale.ROOT)))
-        .or(
-            () ->
-                Optional.of(name.toUpperCase(Locale.ROOT))
-                    .filter(
-                        offset ->
-                            offset.matches(
-                                "Z|UT|(UTC?|GMT)?[+-](\\d|(0\\d|1[0-7])(:?[0-5]\\d)?|18(:?00)?)")))
+        .or(() ->
+            Optional.of(name.toUpperCase(Locale.ROOT))
+                .filter(offset ->
+                    offset.matches(
+                        "Z|UT|(UTC?|GMT)?[+-](\\d|(0\\d|1[0-7])(:?[0-5]\\d)?|18(:?00)?)")))
         .map(ZoneId::of);
   }
 }

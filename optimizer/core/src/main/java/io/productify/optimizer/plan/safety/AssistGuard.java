@@ -27,11 +27,10 @@ public record AssistGuard(int minimum, int most) {
         Math.min(highest, problem.fleet().limits().clamp(Math.max(minimum, served.need(problem))));
     int[] desired =
         Arrays.stream(safe.desired())
-            .map(
-                count ->
-                    count > problem.fleet().withPending()
-                        ? Math.min(count, highest)
-                        : Math.min(count, own))
+            .map(count ->
+                count > problem.fleet().withPending()
+                    ? Math.min(count, highest)
+                    : Math.min(count, own))
             .toArray();
     return Arrays.equals(desired, safe.desired())
         ? safe

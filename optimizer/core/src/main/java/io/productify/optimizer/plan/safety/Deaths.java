@@ -126,10 +126,9 @@ public record Deaths(
   private static List<Count> appended(List<Count> counts, Count newest) {
     return Stream.concat(
             counts.stream()
-                .filter(
-                    count ->
-                        count.replicas() != newest.replicas()
-                            || count.epochSecond() / 60 != newest.epochSecond() / 60),
+                .filter(count ->
+                    count.replicas() != newest.replicas()
+                        || count.epochSecond() / 60 != newest.epochSecond() / 60),
             Stream.of(newest))
         .toList();
   }

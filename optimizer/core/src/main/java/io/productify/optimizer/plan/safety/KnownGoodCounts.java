@@ -105,20 +105,19 @@ record KnownGoodCounts(List<Count> counts, Period period) {
    */
   Optional<Count> at(double load, double idleRate, long epochSecond) {
     return nearest(load)
-        .map(
-            near -> {
-              if (load <= SAME_LOAD * near.load) {
-                return new Count(near.at(load), load, epochSecond);
-              }
-              double rate =
-                  counts.stream()
-                      .filter(count -> count.load <= near.load)
-                      .mapToDouble(count -> count.load / count.replicas)
-                      .reduce(idleRate, Math::max);
-              int replicas = Math.max(near.replicas, (int) Math.ceil(load / rate));
-              // It has never run, so it falls with the load without any tolerance.
-              return new Count(replicas, SAME_LOAD * replicas * rate, epochSecond);
-            });
+        .map(near -> {
+          if (load <= SAME_LOAD * near.load) {
+            return new Count(near.at(load), load, epochSecond);
+          }
+          double rate =
+              counts.stream()
+                  .filter(count -> count.load <= near.load)
+                  .mapToDouble(count -> count.load / count.replicas)
+                  .reduce(idleRate, Math::max);
+          int replicas = Math.max(near.replicas, (int) Math.ceil(load / rate));
+          // It has never run, so it falls with the load without any tolerance.
+          return new Count(replicas, SAME_LOAD * replicas * rate, epochSecond);
+        });
   }
 
   KnownGoodCounts exchange(Checkpoint state) {

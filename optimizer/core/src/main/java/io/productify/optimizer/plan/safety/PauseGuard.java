@@ -38,12 +38,10 @@ public record PauseGuard(Pause pause, int standing, Instant now) {
         floors.start(),
         floors.stepSeconds(),
         IntStream.range(0, floors.counts().size())
-            .mapToObj(
-                step ->
-                    pause.stopsScaleUps(
-                            floors.start().plusSeconds((long) step * floors.stepSeconds()))
-                        ? 0
-                        : floors.counts().get(step))
+            .mapToObj(step ->
+                pause.stopsScaleUps(floors.start().plusSeconds((long) step * floors.stepSeconds()))
+                    ? 0
+                    : floors.counts().get(step))
             .toList(),
         floors.withoutLoad());
   }

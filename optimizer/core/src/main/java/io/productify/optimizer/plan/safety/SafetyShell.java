@@ -90,11 +90,10 @@ public final class SafetyShell {
   private List<Engine> replacements(Proposal failed) {
     return rescue
         .filter(engine -> failed.isFromLoad() && !engine.name().equals(failed.engine()))
-        .map(
-            engine ->
-                failed.needs().contains(Need.SIGNALS)
-                    ? List.of(new Hybrid(engine), new Reactive(), engine)
-                    : List.of(engine))
+        .map(engine ->
+            failed.needs().contains(Need.SIGNALS)
+                ? List.of(new Hybrid(engine), new Reactive(), engine)
+                : List.of(engine))
         .orElse(List.of());
   }
 

@@ -34,7 +34,8 @@ public enum Platform {
         minReplicas: %5$s
         maxReplicas: %6$s
         load:
-      %3$s""";
+      %3$s\
+      """;
 
   private static final String CAPACITY = "requests_per_second_per_replica";
   private static final Pattern OBJECT_NAME = Pattern.compile("[a-z0-9]([-a-z0-9.]*[a-z0-9])?");
@@ -54,10 +55,9 @@ public enum Platform {
     return Arrays.stream(values())
         .filter(platform -> platform.name().equalsIgnoreCase(name.strip()))
         .findAny()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    key + " must be nomad, swarm or kubernetes, was " + Excerpt.line(name)));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                key + " must be nomad, swarm or kubernetes, was " + Excerpt.line(name)));
   }
 
   /** Returns the beginning of a sentence, which the name of a load ends. */

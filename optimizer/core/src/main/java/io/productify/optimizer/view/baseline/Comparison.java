@@ -42,12 +42,11 @@ public record Comparison(
    */
   public static final List<NamedSettings> RULES =
       Stream.of("target-value:cooldown=60", "target-value:cooldown=300", "hpa")
-          .flatMap(
-              rule ->
-                  Stream.of(
-                          "0.2", "0.3", "0.4", "0.5", "0.6", "0.7", "0.75", "0.8", "0.85", "0.9",
-                          "0.95", "1")
-                      .map(target -> NamedSettings.parse(rule + ":target=" + target)))
+          .flatMap(rule ->
+              Stream.of(
+                      "0.2", "0.3", "0.4", "0.5", "0.6", "0.7", "0.75", "0.8", "0.85", "0.9",
+                      "0.95", "1")
+                  .map(target -> NamedSettings.parse(rule + ":target=" + target)))
           .toList();
 
   /**

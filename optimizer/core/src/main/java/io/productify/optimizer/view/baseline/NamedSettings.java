@@ -47,10 +47,9 @@ public record NamedSettings(String text, String name, Map<String, String> values
     }
     return (Number)
         type.parse(value)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "%s: %s must be %s, was '%s'".formatted(text, key, type.legal(), value)));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "%s: %s must be %s, was '%s'".formatted(text, key, type.legal(), value)));
   }
 
   /** Returns a cooldown, seconds, or its default if it is not set. */

@@ -29,33 +29,30 @@ public record FirstTokens(
   static Optional<FirstTokens> of(Decision decision) {
     return decision
         .model()
-        .map(
-            capacity -> {
-              MetricsWindow window =
-                  decision.load().orElseThrow().lesson().need().modelSeries().orElseThrow();
-              TimeGrid all = window.grid();
-              int width = (all.length() + MOST_STEPS - 1) / MOST_STEPS;
-              int steps = all.length() / width;
-              int stepSeconds = width * all.stepSeconds();
-              return new FirstTokens(
-                  capacity,
-                  decision.parameters().latency().orElseThrow().seconds(),
-                  new TimeGrid(
-                      all.endEpochSecond() - (steps - 1L) * stepSeconds, stepSeconds, steps),
-                  means(window, Series.RESPONSE_TIME, width),
-                  means(window, Series.WAITING_REQUESTS, width));
-            });
+        .map(capacity -> {
+          MetricsWindow window =
+              decision.load().orElseThrow().lesson().need().modelSeries().orElseThrow();
+          TimeGrid all = window.grid();
+          int width = (all.length() + MOST_STEPS - 1) / MOST_STEPS;
+          int steps = all.length() / width;
+          int stepSeconds = width * all.stepSeconds();
+          return new FirstTokens(
+              capacity,
+              decision.parameters().latency().orElseThrow().seconds(),
+              new TimeGrid(all.endEpochSecond() - (steps - 1L) * stepSeconds, stepSeconds, steps),
+              means(window, Series.RESPONSE_TIME, width),
+              means(window, Series.WAITING_REQUESTS, width));
+        });
   }
 
   private static double[] means(MetricsWindow window, Series series, int width) {
     double[] all = window.column(series).orElseGet(window.grid()::missing);
     return IntStream.iterate(all.length % width, from -> from < all.length, from -> from + width)
-        .mapToDouble(
-            from ->
-                Arrays.stream(all, from, from + width)
-                    .filter(Double::isFinite)
-                    .average()
-                    .orElse(Double.NaN))
+        .mapToDouble(from ->
+            Arrays.stream(all, from, from + width)
+                .filter(Double::isFinite)
+                .average()
+                .orElse(Double.NaN))
         .toArray();
   }
 }

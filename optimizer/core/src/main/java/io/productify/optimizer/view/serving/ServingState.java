@@ -70,11 +70,10 @@ public record ServingState(
   /** Until its own share covers the window, the last week counts too. */
   public boolean breaksItsPromise() {
     return slo()
-        .filter(
-            slo ->
-                slo.budgetLeft() < 0
-                    || (slo.coveredSeconds() < Duration.ofDays(slo.windowDays()).toSeconds()
-                        && goodLastWeek.orElse(100) < slo.serviceLevel()))
+        .filter(slo ->
+            slo.budgetLeft() < 0
+                || (slo.coveredSeconds() < Duration.ofDays(slo.windowDays()).toSeconds()
+                    && goodLastWeek.orElse(100) < slo.serviceLevel()))
         .isPresent();
   }
 
@@ -95,11 +94,8 @@ public record ServingState(
     }
     return newest()
         .error()
-        .map(
-            error ->
-                error == ErrorCode.METRICS_UNAVAILABLE
-                    ? Condition.METRICS_MISSING
-                    : Condition.NO_PLAN)
+        .map(error ->
+            error == ErrorCode.METRICS_UNAVAILABLE ? Condition.METRICS_MISSING : Condition.NO_PLAN)
         .or(() -> view.flatMap(ApplicationView::condition));
   }
 

@@ -170,15 +170,14 @@ public final class ServingStates implements DecisionListener {
   /** Returns the state of the application with a key, else of the only one with such a name. */
   public Optional<ServingState> find(String group, String keyOrName) {
     return state(group, keyOrName)
-        .or(
-            () -> {
-              List<ServingState> named =
-                  states().stream()
-                      .filter(state -> state.target().group().equals(group))
-                      .filter(state -> state.target().name().equals(keyOrName))
-                      .toList();
-              return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
-            });
+        .or(() -> {
+          List<ServingState> named =
+              states().stream()
+                  .filter(state -> state.target().group().equals(group))
+                  .filter(state -> state.target().name().equals(keyOrName))
+                  .toList();
+          return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
+        });
   }
 
   /** Returns the state of every application, by group and name. */
@@ -199,13 +198,12 @@ public final class ServingStates implements DecisionListener {
   /** Returns the applications whose newest request failed without metrics, by group and name. */
   public List<ScalingTarget> withoutMetrics() {
     return states().stream()
-        .filter(
-            state ->
-                state
-                    .openFailure()
-                    .flatMap(DecisionSummary::error)
-                    .filter(ErrorCode.METRICS_UNAVAILABLE::equals)
-                    .isPresent())
+        .filter(state ->
+            state
+                .openFailure()
+                .flatMap(DecisionSummary::error)
+                .filter(ErrorCode.METRICS_UNAVAILABLE::equals)
+                .isPresent())
         .map(ServingState::target)
         .toList();
   }

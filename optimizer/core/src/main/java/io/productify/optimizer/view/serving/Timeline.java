@@ -139,11 +139,10 @@ public final class Timeline {
             () ->
                 decision
                     .ruleInput()
-                    .ifPresent(
-                        seen ->
-                            seen.signals()
-                                .of(Signal.REQUEST_RATE)
-                                .ifPresent(rate -> load.set(newestSlot, rate))));
+                    .ifPresent(seen ->
+                        seen.signals()
+                            .of(Signal.REQUEST_RATE)
+                            .ifPresent(rate -> load.set(newestSlot, rate))));
     size =
         current == 0
             ? size
@@ -197,26 +196,21 @@ public final class Timeline {
   private void noteDrop(Capacity capacity) {
     capacity
         .drop()
-        .filter(
-            drop ->
-                events.stream()
-                    .noneMatch(
-                        known ->
-                            known.kind().equals("capacity")
-                                && known.epochSecond() == drop.epochSecond()))
-        .ifPresent(
-            drop -> {
-              capacities = capacities.with(drop.epochSecond(), drop.before());
-              append(
-                  new Event(
-                      drop.epochSecond(),
-                      "capacity",
-                      "%s serves %d %% less"
-                          .formatted(
-                              drop.release() ? "Release: a replica" : "A replica",
-                              Math.round(
-                                  100 * (1 - capacity.requestsPerSecond() / drop.before())))));
-            });
+        .filter(drop ->
+            events.stream()
+                .noneMatch(known ->
+                    known.kind().equals("capacity") && known.epochSecond() == drop.epochSecond()))
+        .ifPresent(drop -> {
+          capacities = capacities.with(drop.epochSecond(), drop.before());
+          append(
+              new Event(
+                  drop.epochSecond(),
+                  "capacity",
+                  "%s serves %d %% less"
+                      .formatted(
+                          drop.release() ? "Release: a replica" : "A replica",
+                          Math.round(100 * (1 - capacity.requestsPerSecond() / drop.before())))));
+        });
   }
 
   /** A caller reports a reset or a refusal in every request until it ends. */
@@ -265,11 +259,10 @@ public final class Timeline {
 
   private void note(long now, String kind, String text) {
     if (events.stream()
-        .noneMatch(
-            last ->
-                last.kind().equals(kind)
-                    && (kind.equals("surprise") || last.text().equals(text))
-                    && now - last.epochSecond() < SAME_EVENT_SECONDS)) {
+        .noneMatch(last ->
+            last.kind().equals(kind)
+                && (kind.equals("surprise") || last.text().equals(text))
+                && now - last.epochSecond() < SAME_EVENT_SECONDS)) {
       append(new Event(now, kind, text));
     }
   }

@@ -128,11 +128,10 @@ class AccuracyTrackerTest {
         List<Future<?>> running = new ArrayList<>();
         for (int t = 0; t < threads; t++) {
           running.add(
-              pool.submit(
-                  () -> {
-                    start.await();
-                    return step(now, fitted(forecast(5, 100), NOON, 1));
-                  }));
+              pool.submit(() -> {
+                start.await();
+                return step(now, fitted(forecast(5, 100), NOON, 1));
+              }));
         }
         start.countDown();
         for (Future<?> one : running) {

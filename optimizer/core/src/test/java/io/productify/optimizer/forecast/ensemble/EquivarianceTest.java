@@ -55,21 +55,19 @@ class EquivarianceTest {
 
   private static Stream<Arguments> loads() {
     return Stream.of(1L, 2L, 3L)
-        .flatMap(
-            seed ->
-                Stream.of(
-                    Arguments.of("walk " + seed, randomWalk(seed, 480, 1000, 4)),
-                    Arguments.of("seasonal " + seed, seasonal(seed, 480)),
-                    Arguments.of("noisy " + seed, autoregressive(seed, 480, 100, 15)),
-                    Arguments.of("gappy " + seed, gappy(seed, 300)),
-                    Arguments.of("sparse " + seed, poisson(seed, 480, 0.3))));
+        .flatMap(seed ->
+            Stream.of(
+                Arguments.of("walk " + seed, randomWalk(seed, 480, 1000, 4)),
+                Arguments.of("seasonal " + seed, seasonal(seed, 480)),
+                Arguments.of("noisy " + seed, autoregressive(seed, 480, 100, 15)),
+                Arguments.of("gappy " + seed, gappy(seed, 300)),
+                Arguments.of("sparse " + seed, poisson(seed, 480, 0.3))));
   }
 
   private static Stream<Arguments> loadsAndUnits() {
     return loads()
-        .flatMap(
-            load ->
-                Stream.of(1e-3, 1e4).map(unit -> Arguments.of(load.get()[0], load.get()[1], unit)));
+        .flatMap(load ->
+            Stream.of(1e-3, 1e4).map(unit -> Arguments.of(load.get()[0], load.get()[1], unit)));
   }
 
   private static Stream<Arguments> loadsAboveZero() {

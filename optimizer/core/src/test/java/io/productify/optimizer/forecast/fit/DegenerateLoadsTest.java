@@ -110,9 +110,8 @@ class DegenerateLoadsTest {
 
   static Stream<Arguments> modelled() {
     return Arrays.stream(Transform.values())
-        .flatMap(
-            transform ->
-                MODELLED.stream().map(row -> Arguments.of(row.get()[0], transform, row.get()[1])));
+        .flatMap(transform ->
+            MODELLED.stream().map(row -> Arguments.of(row.get()[0], transform, row.get()[1])));
   }
 
   @ParameterizedTest(name = "{0}, {1}")

@@ -306,19 +306,17 @@ class FitCacheTest {
     ExecutorService threads = Executors.newFixedThreadPool(2);
     try {
       Future<CachedFit> first =
-          threads.submit(
-              () -> {
-                held.set(Thread.currentThread());
-                return cache.fitFor(of("web", "shop"));
-              });
+          threads.submit(() -> {
+            held.set(Thread.currentThread());
+            return cache.fitFor(of("web", "shop"));
+          });
       await(begun);
       CompletableFuture<Thread> waiting = new CompletableFuture<>();
       Future<CachedFit> shared =
-          threads.submit(
-              () -> {
-                waiting.complete(Thread.currentThread());
-                return cache.fitFor(of("web", "shop"));
-              });
+          threads.submit(() -> {
+            waiting.complete(Thread.currentThread());
+            return cache.fitFor(of("web", "shop"));
+          });
       Thread second = waiting.get(Await.LIMIT_SECONDS, SECONDS);
       while (second.getState() != Thread.State.BLOCKED) {
         Thread.onSpinWait();

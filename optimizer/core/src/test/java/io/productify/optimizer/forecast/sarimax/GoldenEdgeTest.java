@@ -52,11 +52,10 @@ class GoldenEdgeTest {
     var fit = new SarimaxFitter(SarimaxOrder.DEFAULT).fit(y, Golden.NONE);
     // Three periods are left out and three parameters are estimated.
     assertThat(fit.isPresent()).isEqualTo(y.length >= 6);
-    fit.ifPresent(
-        f -> {
-          assertThat(f.forecast(10, Golden.NONE).mean()).doesNotContain(Double.NaN);
-          assertThat(Math.abs(f.parameters().ar()[0])).isLessThanOrEqualTo(1);
-          assertThat(Math.abs(f.parameters().ma()[0])).isLessThanOrEqualTo(1);
-        });
+    fit.ifPresent(f -> {
+      assertThat(f.forecast(10, Golden.NONE).mean()).doesNotContain(Double.NaN);
+      assertThat(Math.abs(f.parameters().ar()[0])).isLessThanOrEqualTo(1);
+      assertThat(Math.abs(f.parameters().ma()[0])).isLessThanOrEqualTo(1);
+    });
   }
 }

@@ -85,11 +85,8 @@ class DailyBaselineTest {
   @Test
   void aWeekendOnFridayAndSaturdayIsFound() {
     DailyBaseline usual =
-        of(
-            time ->
-                Set.of(DayOfWeek.FRIDAY, DayOfWeek.SATURDAY).contains(time.getDayOfWeek())
-                    ? 100
-                    : 900);
+        of(time ->
+            Set.of(DayOfWeek.FRIDAY, DayOfWeek.SATURDAY).contains(time.getDayOfWeek()) ? 100 : 900);
     assertThat(at(usual.alike(), 27, 8)).as("Friday").isCloseTo(10, within(0.01));
     assertThat(at(usual.alike(), 29, 8)).as("Sunday").isCloseTo(30, within(0.01));
   }
@@ -97,11 +94,10 @@ class DailyBaselineTest {
   @Test
   void twoBusyDaysOfOneWeekAreNoWeekend() {
     DailyBaseline usual =
-        of(
-            time ->
-                time.getDayOfMonth() / 2 == 12
-                    ? 90_000
-                    : time.getDayOfWeek().getValue() <= 5 ? 900 : 100);
+        of(time ->
+            time.getDayOfMonth() / 2 == 12
+                ? 90_000
+                : time.getDayOfWeek().getValue() <= 5 ? 900 : 100);
     assertThat(at(usual.alike(), 29, 8)).as("Sunday").isCloseTo(10, within(0.01));
   }
 }

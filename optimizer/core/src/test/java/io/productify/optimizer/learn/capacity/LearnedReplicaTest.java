@@ -154,16 +154,15 @@ class LearnedReplicaTest {
 
     assertThat(
             Stream.of(Noise.NONE, new Noise(0.2, 3, 0.01))
-                .map(
-                    noise ->
-                        new Baseline(
-                            replica.baseline().unloaded(),
-                            ErrorDrift.NONE,
-                            UsualHours.NONE,
-                            noise,
-                            replica.now(),
-                            lastedSeconds,
-                            0))
+                .map(noise ->
+                    new Baseline(
+                        replica.baseline().unloaded(),
+                        ErrorDrift.NONE,
+                        UsualHours.NONE,
+                        noise,
+                        replica.now(),
+                        lastedSeconds,
+                        0))
                 .map(baseline -> replica.with(baseline).classify(sample, conditions)))
         .containsExactly(quiet, noisy);
   }
@@ -198,12 +197,12 @@ class LearnedReplicaTest {
             .exchange(
                 Checkpoint.read(
                     """
-                unloaded 999000 120 24000 20 5 0 0 0.25
-                concurrency_limit 1.75
-                highest_rate 7
-                former_rate 14
-                capacity 7
-                """))
+                    unloaded 999000 120 24000 20 5 0 0 0.25
+                    concurrency_limit 1.75
+                    highest_rate 7
+                    former_rate 14
+                    capacity 7
+                    """))
             .at(1_700_000_000);
 
     assertThat(replica.capacity(conditions)).isEqualTo(7);

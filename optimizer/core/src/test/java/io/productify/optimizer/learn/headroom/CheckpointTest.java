@@ -30,12 +30,11 @@ class CheckpointTest {
   @Test
   void numbersComeBackWithSevenDigitsAndWholeOnesExactly() {
     Checkpoint saved =
-        saved(
-            state -> {
-              state.whole("never", Long.MIN_VALUE);
-              state.whole("now", 1_728_000_059L);
-              state.part("a").all("share", new float[] {1.1f, 0});
-            });
+        saved(state -> {
+          state.whole("never", Long.MIN_VALUE);
+          state.whole("now", 1_728_000_059L);
+          state.part("a").all("share", new float[] {1.1f, 0});
+        });
     float[] floats = {7, 7};
     saved.part("a").all("share", floats);
     assertThat(floats).containsExactly(1.1f, 0);

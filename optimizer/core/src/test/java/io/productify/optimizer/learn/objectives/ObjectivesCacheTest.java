@@ -26,12 +26,11 @@ class ObjectivesCacheTest {
     @Override
     public CompletionStage<UsageHistory> outcomes(
         ScalingTarget target, Optional<LatencyObjective> latency, TimeGrid grid) {
-      return answers.thenApply(
-          any ->
-              new UsageHistory(grid, Map.of())
-                  .with(Usage.RUNNING, i -> 2)
-                  .with(Usage.REPLICA_RATE, i -> 10)
-                  .with(Usage.RESPONSE_SECONDS, i -> 0.25));
+      return answers.thenApply(any ->
+          new UsageHistory(grid, Map.of())
+              .with(Usage.RUNNING, i -> 2)
+              .with(Usage.REPLICA_RATE, i -> 10)
+              .with(Usage.RESPONSE_SECONDS, i -> 0.25));
     }
 
     @Override

@@ -54,10 +54,8 @@ class BacklogTest {
     return new Backlog(
         new Steps(
             column.apply(point -> 15.0 * (point - points + 1)),
-            column.apply(
-                point ->
-                    (1 - droppedShare)
-                        * (early.applyAsDouble(point) - early.applyAsDouble(point - 1))),
+            column.apply(point ->
+                (1 - droppedShare) * (early.applyAsDouble(point) - early.applyAsDouble(point - 1))),
             column.apply(point -> 500),
             column.apply(point -> 0),
             column.apply(point -> late.applyAsDouble(point) - late.applyAsDouble(point - 1))),

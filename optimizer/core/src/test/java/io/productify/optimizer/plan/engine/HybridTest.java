@@ -70,19 +70,17 @@ class HybridTest {
 
   @Test
   void theNotesNameTheFloorThatRaisedThePlan() {
-    forEachCase(
-        one -> {
-          int floor = Hybrid.floor(one.ruleInput());
-          boolean held =
-              floor <= one.ruleInput().signals().total()
-                  && !java.util.Arrays.equals(one.hybrid(), one.planned());
-          assertThat(
-                  HYBRID.plan(one.problem()).notes().stream()
-                      .anyMatch(
-                          note ->
-                              note.text().equals("no fewer than %d by the rules".formatted(floor))))
-              .isEqualTo(held);
-        });
+    forEachCase(one -> {
+      int floor = Hybrid.floor(one.ruleInput());
+      boolean held =
+          floor <= one.ruleInput().signals().total()
+              && !java.util.Arrays.equals(one.hybrid(), one.planned());
+      assertThat(
+              HYBRID.plan(one.problem()).notes().stream()
+                  .anyMatch(
+                      note -> note.text().equals("no fewer than %d by the rules".formatted(floor))))
+          .isEqualTo(held);
+    });
   }
 
   private static RuleInput ruleInput(PlanProblem problem, Random random) {
@@ -109,59 +107,55 @@ class HybridTest {
 
   @Test
   void aPlanIsNeverLowered() {
-    forEachCase(
-        one -> {
-          for (int t = 0; t < one.planned().length; t++) {
-            assertThat(one.hybrid()[t]).isGreaterThanOrEqualTo(one.planned()[t]);
-          }
-        });
+    forEachCase(one -> {
+      for (int t = 0; t < one.planned().length; t++) {
+        assertThat(one.hybrid()[t]).isGreaterThanOrEqualTo(one.planned()[t]);
+      }
+    });
   }
 
   @Test
   void thePlanIsRaisedToTheFloorFromTheFirstStep() {
     int[] raised = {0};
-    forEachCase(
-        one -> {
-          int asked = one.problem().fleet().limits().clamp(Hybrid.floor(one.ruleInput()));
-          for (int t = one.problem().firstStep(); t < one.planned().length; t++) {
-            assertThat(one.hybrid()[t]).isEqualTo(Math.max(one.planned()[t], asked));
-            raised[0] += one.hybrid()[t] > one.planned()[t] ? 1 : 0;
-          }
-        });
+    forEachCase(one -> {
+      int asked = one.problem().fleet().limits().clamp(Hybrid.floor(one.ruleInput()));
+      for (int t = one.problem().firstStep(); t < one.planned().length; t++) {
+        assertThat(one.hybrid()[t]).isEqualTo(Math.max(one.planned()[t], asked));
+        raised[0] += one.hybrid()[t] > one.planned()[t] ? 1 : 0;
+      }
+    });
     assertThat(raised[0]).isPositive();
   }
 
   @Test
   void replicasAreRemovedOnlyIfPlanAndRulesAgree() {
     int[] gone = {0};
-    forEachCase(
-        one -> {
-          int total = one.ruleInput().signals().total();
-          for (int t = one.problem().firstStep(); t < one.planned().length; t++) {
-            if (one.hybrid()[t] < total && total <= one.problem().fleet().limits().ceiling()) {
-              assertThat(one.planned()[t]).isLessThan(total);
-              assertThat(Reconciliation.of(one.ruleInput()).count()).isLessThanOrEqualTo(total);
-              assertThat(ReactiveRules.lowestSafeCount(one.ruleInput()))
-                  .isLessThanOrEqualTo(one.hybrid()[t]);
-              gone[0]++;
-            }
-          }
-        });
+    forEachCase(one -> {
+      int total = one.ruleInput().signals().total();
+      for (int t = one.problem().firstStep(); t < one.planned().length; t++) {
+        if (one.hybrid()[t] < total && total <= one.problem().fleet().limits().ceiling()) {
+          assertThat(one.planned()[t]).isLessThan(total);
+          assertThat(Reconciliation.of(one.ruleInput()).count()).isLessThanOrEqualTo(total);
+          assertThat(ReactiveRules.lowestSafeCount(one.ruleInput()))
+              .isLessThanOrEqualTo(one.hybrid()[t]);
+          gone[0]++;
+        }
+      }
+    });
     assertThat(gone[0]).isPositive();
   }
 
   @Test
   void thePlanHasAllReplicasThatTheRulesAdd() {
     int[] added = {0};
-    forEachCase(
-        one -> {
-          int total = one.ruleInput().signals().total();
-          int asked = Reconciliation.of(one.ruleInput()).count();
-          if (asked > total) {
-            assertThat(Hybrid.floor(one.ruleInput())).isEqualTo(asked);
-            added[0]++;
-          }
-        });
+    forEachCase(one -> {
+      int total = one.ruleInput().signals().total();
+      int asked = Reconciliation.of(one.ruleInput()).count();
+      if (asked > total) {
+        assertThat(Hybrid.floor(one.ruleInput())).isEqualTo(asked);
+        added[0]++;
+      }
+    });
     assertThat(added[0]).isPositive();
   }
 
@@ -193,25 +187,23 @@ class HybridTest {
 
   @Test
   void countsKeepTheLimits() {
-    forEachCase(
-        one -> {
-          Limits limits = one.problem().fleet().limits();
-          for (int count : one.hybrid()) {
-            assertThat(count).isBetween(limits.min(), limits.ceiling());
-          }
-        });
+    forEachCase(one -> {
+      Limits limits = one.problem().fleet().limits();
+      for (int count : one.hybrid()) {
+        assertThat(count).isBetween(limits.min(), limits.ceiling());
+      }
+    });
   }
 
   @Test
   void aRaisedPlanHasItsOwnPrice() {
-    forEachCase(
-        one ->
-            assertThat(HYBRID.plan(one.problem()).price())
-                .contains(
-                    PlanPrice.of(
-                        one.problem(),
-                        one.hybrid(),
-                        QueueService.cheapest(one.problem(), one.hybrid()))));
+    forEachCase(one ->
+        assertThat(HYBRID.plan(one.problem()).price())
+            .contains(
+                PlanPrice.of(
+                    one.problem(),
+                    one.hybrid(),
+                    QueueService.cheapest(one.problem(), one.hybrid()))));
   }
 
   @Test

@@ -20,14 +20,13 @@ class PlainPlanTest {
     ExactEngine exact = new ExactEngine();
     LongStream.range(0, 1000)
         .mapToObj(PlainPlanTest::random)
-        .forEach(
-            problem -> {
-              Plan plain = PlainPlan.of(problem);
-              PlanRules.assertKept(problem, plain.counts());
-              double cheapest = exact.plan(problem).price().orElseThrow().total();
-              assertThat(plain.price().orElseThrow().total())
-                  .isGreaterThanOrEqualTo(cheapest - 1e-9 * Math.max(1, cheapest));
-            });
+        .forEach(problem -> {
+          Plan plain = PlainPlan.of(problem);
+          PlanRules.assertKept(problem, plain.counts());
+          double cheapest = exact.plan(problem).price().orElseThrow().total();
+          assertThat(plain.price().orElseThrow().total())
+              .isGreaterThanOrEqualTo(cheapest - 1e-9 * Math.max(1, cheapest));
+        });
   }
 
   private static PlanProblem random(long seed) {

@@ -59,11 +59,10 @@ class DoubtGuardTest {
     assertThat(safe.fallback()).isFalse();
     assertThat(safe.corrections())
         .singleElement()
-        .satisfies(
-            correction -> {
-              assertThat(correction.kind()).isEqualTo(Correction.Kind.DOUBT);
-              assertThat(correction.reason()).contains("10", "half is missing");
-            });
+        .satisfies(correction -> {
+          assertThat(correction.kind()).isEqualTo(Correction.Kind.DOUBT);
+          assertThat(correction.reason()).contains("10", "half is missing");
+        });
   }
 
   @Test

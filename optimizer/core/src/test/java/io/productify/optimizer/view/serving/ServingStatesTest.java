@@ -70,12 +70,11 @@ class ServingStatesTest {
   void anApplicationIsNeverSeenBeforeItsFirstRequest() {
     ServingStates book = book();
     CompletableFuture<Void> requests =
-        CompletableFuture.runAsync(
-            () -> {
-              for (int app = 0; app < 2000; app++) {
-                book.decided(answer(ScalingTarget.of("web", "app" + app, ""), AT, 1));
-              }
-            });
+        CompletableFuture.runAsync(() -> {
+          for (int app = 0; app < 2000; app++) {
+            book.decided(answer(ScalingTarget.of("web", "app" + app, ""), AT, 1));
+          }
+        });
 
     do {
       assertThat(book.states()).allMatch(state -> state.answer().isPresent());

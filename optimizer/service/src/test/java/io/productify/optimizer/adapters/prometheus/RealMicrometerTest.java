@@ -101,12 +101,11 @@ class RealMicrometerTest {
 
   private void addRoutes() {
     Map.of("/good", 200, "/error", 500, "/refusal", 429)
-        .forEach(
-            (path, status) ->
-                router
-                    .get(path)
-                    .order(0)
-                    .handler(request -> request.response().setStatusCode(status).end()));
+        .forEach((path, status) ->
+            router
+                .get(path)
+                .order(0)
+                .handler(request -> request.response().setStatusCode(status).end()));
     router
         .get("/timeout")
         .order(0)

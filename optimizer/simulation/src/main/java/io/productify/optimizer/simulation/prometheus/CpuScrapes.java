@@ -136,34 +136,29 @@ public final class CpuScrapes {
     List<String> containers =
         setup.profile.sidecarLimit() > 0 ? List.of(MAIN, SIDECAR) : List.of(MAIN);
     return containers.stream()
-        .flatMap(
-            container ->
-                valueOf(query, container.equals(MAIN)).stream()
-                    .flatMap(
-                        value ->
-                            samples
-                                .subMap(
-                                    grid.startEpochSecond() - LINGER_SECONDS,
-                                    grid.endEpochSecond() + 1)
-                                .values()
-                                .stream()
-                                .flatMap(sample -> sample.runs.keySet().stream())
-                                .distinct()
-                                .map(
-                                    run ->
-                                        new Result(
-                                            Map.of(
-                                                "series",
-                                                query,
-                                                nomad ? "alloc_id" : "pod",
-                                                "shop-" + run.pod(),
-                                                nomad ? "task" : "container",
-                                                container,
-                                                "id",
-                                                "/" + run.number(),
-                                                "cluster",
-                                                run.cluster()),
-                                            at -> valueAt(at, run, value)))));
+        .flatMap(container ->
+            valueOf(query, container.equals(MAIN)).stream()
+                .flatMap(value ->
+                    samples
+                        .subMap(grid.startEpochSecond() - LINGER_SECONDS, grid.endEpochSecond() + 1)
+                        .values()
+                        .stream()
+                        .flatMap(sample -> sample.runs.keySet().stream())
+                        .distinct()
+                        .map(run ->
+                            new Result(
+                                Map.of(
+                                    "series",
+                                    query,
+                                    nomad ? "alloc_id" : "pod",
+                                    "shop-" + run.pod(),
+                                    nomad ? "task" : "container",
+                                    container,
+                                    "id",
+                                    "/" + run.number(),
+                                    "cluster",
+                                    run.cluster()),
+                                at -> valueAt(at, run, value)))));
   }
 
   private double valueAt(long at, Pods.Run run, ToDoubleBiFunction<Sample, Seen> value) {
@@ -186,9 +181,8 @@ public final class CpuScrapes {
       case "replica request" ->
           Optional.of((sample, one) -> ofMain * sample.size * one.size() * profile.request());
       case "replica limit" ->
-          Optional.of(
-              (sample, one) ->
-                  sample.size * one.size() * (main ? profile.limit() : profile.sidecarLimit()));
+          Optional.of((sample, one) ->
+              sample.size * one.size() * (main ? profile.limit() : profile.sidecarLimit()));
       case "replica memory" -> Optional.of((sample, one) -> ofMain * sample.memoryShare);
       case "replica memory limit" -> Optional.of((sample, one) -> ofMain);
       default -> Optional.empty();

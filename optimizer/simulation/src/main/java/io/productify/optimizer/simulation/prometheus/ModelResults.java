@@ -33,14 +33,12 @@ record ModelResults(Scrapes scrapes) {
       // The one query of a history has no name of its own. It derives the arrivals from the queue
       // of each replica; here they are counted.
       case "vllm:time_to_first_token_seconds_count" ->
-          one(
-              at ->
-                  ofWarmReplicas.applyAsDouble(at)
-                      * Math.max(
-                          1,
-                          arrivals.rate(at, span)
-                              / Math.max(
-                                  Double.MIN_NORMAL, scrapes.rate(Scrapes.REQUESTS, at, span))));
+          one(at ->
+              ofWarmReplicas.applyAsDouble(at)
+                  * Math.max(
+                      1,
+                      arrivals.rate(at, span)
+                          / Math.max(Double.MIN_NORMAL, scrapes.rate(Scrapes.REQUESTS, at, span))));
       case "model CACHED_TOKENS" -> one(at -> cached.rate(at, span));
       case "model WARM_HIT_RATE" -> one(warmHitRate);
       case "model GENERATED_TOKENS" -> one(at -> generated.rate(at, span));

@@ -54,11 +54,10 @@ record QueryResults(Scrapes scrapes) {
     return scrapes
         .setup()
         .queue()
-        .flatMap(
-            any ->
-                new QueueResults(
-                        scrapes.ofEachProxy(REQUESTS).findFirst().orElseThrow(), scrapes.exported())
-                    .of(query))
+        .flatMap(any ->
+            new QueueResults(
+                    scrapes.ofEachProxy(REQUESTS).findFirst().orElseThrow(), scrapes.exported())
+                .of(query))
         .or(() -> scrapes.setup().model().flatMap(any -> new ModelResults(scrapes).of(query)))
         .orElseGet(() -> ofService(query));
   }
@@ -68,10 +67,8 @@ record QueryResults(Scrapes scrapes) {
     return switch (query.name()) {
       // Traefik's router, by the label service.
       case "convention 1" ->
-          one(
-              at ->
-                  scrapes.sum(
-                      proxy -> Double.isNaN(proxy[REQUESTS].at(at)) ? Double.NaN : STATUSES));
+          one(at ->
+              scrapes.sum(proxy -> Double.isNaN(proxy[REQUESTS].at(at)) ? Double.NaN : STATUSES));
       case "pfy_total_requests",
           "pfy_response_time_seconds_count",
           "http_server_requests_seconds_count",
@@ -85,11 +82,8 @@ record QueryResults(Scrapes scrapes) {
                   ? lastRates(query, List.of(of -> of.applyAsDouble(Scrapes.NOT_FOUND)))
                   : at -> scrapes.rate(Scrapes.NOT_FOUND, at, span));
       case "without_work_seconds" ->
-          one(
-              at ->
-                  scrapes.rate(Scrapes.NOT_FOUND, at, span) > 0
-                      ? Traffic.NO_WORK_SECONDS
-                      : Double.NaN);
+          one(at ->
+              scrapes.rate(Scrapes.NOT_FOUND, at, span) > 0 ? Traffic.NO_WORK_SECONDS : Double.NaN);
       case "unanswered share" -> one(at -> unansweredShare(at, span));
       case "response time" -> one(at -> perRequest(SECONDS, at, span));
       case "pfy_response_time_seconds_sum" -> one(at -> scrapes.rate(SECONDS, at, span));
@@ -106,11 +100,10 @@ record QueryResults(Scrapes scrapes) {
       case "pool size" -> one(at -> gauge(Gauge.POOL_SIZE, at));
       case "resource found tomcat", "resource limit tomcat" -> one(this::poolBehindAProxy);
       case "resource busy tomcat" ->
-          one(
-              at ->
-                  poolBehindAProxy(at)
-                      * gauge(Gauge.CPU_PERCENT, at)
-                      / scrapes.setup().cpuPercentAtCapacity());
+          one(at ->
+              poolBehindAProxy(at)
+                  * gauge(Gauge.CPU_PERCENT, at)
+                  / scrapes.setup().cpuPercentAtCapacity());
       case "reporters" -> one(at -> reporters(at, span));
       case "scrape_interval" -> one(at -> scrapes.setup().coarse() ? 1 : scrapeInterval(at));
       case "outcome_mean", "backfill_mean" ->
@@ -173,19 +166,18 @@ record QueryResults(Scrapes scrapes) {
     int memory = (int) query.number("irate\\(.*?\\[(\\d+)s]");
     int span = (int) query.number("\\[(\\d+)s]\\) > \\(");
     return at ->
-        scrapes.sum(
-            proxy -> {
-              double sum = 0;
-              for (ToDoubleFunction<IntToDoubleFunction> status : statuses) {
-                double last = status.applyAsDouble(counter -> lastRate(proxy[counter], at, memory));
-                double mean =
-                    span == 0
-                        ? Double.NaN
-                        : status.applyAsDouble(counter -> proxy[counter].rate(at, span));
-                sum += mean > last ? mean : last;
-              }
-              return sum;
-            });
+        scrapes.sum(proxy -> {
+          double sum = 0;
+          for (ToDoubleFunction<IntToDoubleFunction> status : statuses) {
+            double last = status.applyAsDouble(counter -> lastRate(proxy[counter], at, memory));
+            double mean =
+                span == 0
+                    ? Double.NaN
+                    : status.applyAsDouble(counter -> proxy[counter].rate(at, span));
+            sum += mean > last ? mean : last;
+          }
+          return sum;
+        });
   }
 
   private double unansweredShare(long at, int span) {
@@ -201,10 +193,9 @@ record QueryResults(Scrapes scrapes) {
     return at ->
         scrapes.setup().coarse()
             ? scrapes.rate(counter, at, span)
-            : scrapes.sum(
-                proxy ->
-                    proxy[counter].rate(
-                        at, Double.isNaN(proxy[counter].rate(at, span)) ? lateSpan : span));
+            : scrapes.sum(proxy ->
+                proxy[counter].rate(
+                    at, Double.isNaN(proxy[counter].rate(at, span)) ? lateSpan : span));
   }
 
   private static LongToDoubleFunction quotient(
@@ -218,9 +209,8 @@ record QueryResults(Scrapes scrapes) {
         proxies == 0 || scrapes.setup().inside()
             ? gauge(Gauge.READY, at) / Math.max(1, proxies)
             : 1;
-    return scrapes.sum(
-        proxy ->
-            Double.isNaN(lastRate(proxy[REQUESTS], at, span)) ? Double.NaN : each > 0 ? each : 1);
+    return scrapes.sum(proxy ->
+        Double.isNaN(lastRate(proxy[REQUESTS], at, span)) ? Double.NaN : each > 0 ? each : 1);
   }
 
   /** Follows {@code ScrapeIntervalQueries.longest}, which overestimates it after lost scrapes. */
@@ -243,13 +233,12 @@ record QueryResults(Scrapes scrapes) {
             .orElse(Double.NaN);
     return scrapes
         .ofEachProxy(REQUESTS)
-        .filter(
-            series ->
-                series.lastInterval(at, 600)
-                    <= 750
-                        / (Double.isNaN(series.at(at - 600))
-                            ? samples.applyAsDouble(600)
-                            : series.range(at, 600).count()))
+        .filter(series ->
+            series.lastInterval(at, 600)
+                <= 750
+                    / (Double.isNaN(series.at(at - 600))
+                        ? samples.applyAsDouble(600)
+                        : series.range(at, 600).count()))
         .mapToDouble(series -> series.lastInterval(at, 600))
         .max()
         .orElse(byCount);
@@ -304,15 +293,10 @@ record QueryResults(Scrapes scrapes) {
   private List<Result> buckets(IntFunction<LongToDoubleFunction> rate) {
     double[] bounds = scrapes.bounds();
     return IntStream.range(0, bounds.length == 0 ? 0 : bounds.length + 1)
-        .mapToObj(
-            i ->
-                new Result(
-                    Map.of(
-                        "le",
-                        i < bounds.length ? Double.toString(bounds[i]) : "+Inf",
-                        "units",
-                        "1"),
-                    rate.apply(i < bounds.length ? FIRST_BUCKET + i : REQUESTS)))
+        .mapToObj(i ->
+            new Result(
+                Map.of("le", i < bounds.length ? Double.toString(bounds[i]) : "+Inf", "units", "1"),
+                rate.apply(i < bounds.length ? FIRST_BUCKET + i : REQUESTS)))
         .toList();
   }
 

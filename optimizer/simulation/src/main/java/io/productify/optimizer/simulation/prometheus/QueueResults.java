@@ -31,11 +31,9 @@ record QueueResults(TimeSeries arrived, Map<Exported, TimeSeries> exported) {
           Optional.of(
                   exported.entrySet().stream()
                       .filter(series -> series.getKey().query().equals(query.name()))
-                      .map(
-                          series ->
-                              new QueryResults.Result(
-                                  series.getKey().labels(),
-                                  at -> series.getValue().last(at, fresh)))
+                      .map(series ->
+                          new QueryResults.Result(
+                              series.getKey().labels(), at -> series.getValue().last(at, fresh)))
                       .toList())
               .filter(results -> !results.isEmpty());
     };

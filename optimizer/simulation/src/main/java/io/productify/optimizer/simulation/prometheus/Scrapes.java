@@ -178,17 +178,15 @@ public final class Scrapes {
               snapshot,
               totals.clone(),
               exported.keySet().stream().mapToDouble(one -> one.value().getAsDouble()).toArray(),
-              cpu.map(
-                  own ->
-                      own.sample(
-                          now,
-                          1
-                              - Math.min(
-                                  1,
-                                  events.amount(Fault.LOST_SCRAPES, now).orElse(0)
-                                      / counters.length),
-                          events.amount(Fault.RESIZE, now - 1).orElse(1),
-                          vitals.memoryShare()))));
+              cpu.map(own ->
+                  own.sample(
+                      now,
+                      1
+                          - Math.min(
+                              1,
+                              events.amount(Fault.LOST_SCRAPES, now).orElse(0) / counters.length),
+                      events.amount(Fault.RESIZE, now - 1).orElse(1),
+                      vitals.memoryShare()))));
       countedSeconds = 0;
       if (setup.coarse()) {
         Arrays.fill(totals, 0);

@@ -97,15 +97,14 @@ public final class SimulatedPrometheus implements QueryApi {
   private Stream<Result> results(NamedQuery query) {
     int offset = query.offset();
     return results.of(query).stream()
-        .map(
-            result -> {
-              Map<String, String> labels = new HashMap<>(result.labels());
-              if (query.labelled()) {
-                labels.put("series", query.name());
-              }
-              return new Result(
-                  labels, offset == 0 ? result.value() : at -> lastOverTime(result, at - offset));
-            });
+        .map(result -> {
+          Map<String, String> labels = new HashMap<>(result.labels());
+          if (query.labelled()) {
+            labels.put("series", query.name());
+          }
+          return new Result(
+              labels, offset == 0 ? result.value() : at -> lastOverTime(result, at - offset));
+        });
   }
 
   /** A query is moved into the past by a subquery of two seconds. */

@@ -24,31 +24,21 @@ record StatusResults(Scrapes scrapes) {
     int memory = query.span();
     return scrapes.setup().coarse()
         ? byRates(seconds)
-        : byStatus(
-            counter ->
-                at ->
-                    scrapes.sum(
-                        proxy -> {
-                          TimeSeries series = proxy[counter];
-                          return IntStream.range(0, 3)
-                              .filter(
-                                  late ->
-                                      !Double.isNaN(series.last(at - age, (late + 1) * scrape - 1)))
-                              .mapToDouble(
-                                  late ->
-                                      series.at(at - age)
-                                          - series.last(
-                                              at - age - seconds - (long) late * scrape, memory))
-                              .filter(Double::isFinite)
-                              .findFirst()
-                              .orElseGet(
-                                  () ->
-                                      series.at(at - age)
-                                          - series
-                                              .range(at - age, seconds)
-                                              .min()
-                                              .orElse(Double.NaN));
-                        }));
+        : byStatus(counter ->
+            at ->
+                scrapes.sum(proxy -> {
+                  TimeSeries series = proxy[counter];
+                  return IntStream.range(0, 3)
+                      .filter(late -> !Double.isNaN(series.last(at - age, (late + 1) * scrape - 1)))
+                      .mapToDouble(late ->
+                          series.at(at - age)
+                              - series.last(at - age - seconds - (long) late * scrape, memory))
+                      .filter(Double::isFinite)
+                      .findFirst()
+                      .orElseGet(() ->
+                          series.at(at - age)
+                              - series.range(at - age, seconds).min().orElse(Double.NaN));
+                }));
   }
 
   List<Result> byRates(int span) {

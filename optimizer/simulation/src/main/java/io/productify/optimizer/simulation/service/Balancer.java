@@ -30,10 +30,8 @@ final class Balancer {
   void beginStep(List<Replica> serving, int seconds) {
     sessions
         .values()
-        .removeIf(
-            replica ->
-                !serving.contains(replica)
-                    || random.nextDouble() * profile.sessionSeconds < seconds);
+        .removeIf(replica ->
+            !serving.contains(replica) || random.nextDouble() * profile.sessionSeconds < seconds);
   }
 
   void sendsToADeadReplica(double until) {

@@ -54,11 +54,10 @@ public final class ModelProfile {
         new Quantiles(
             share -> StrictMath.exp(logDeviation * Math.sqrt(2) * Erf.erfInv(2 * share - 1)));
     SplittableRandom random = new SplittableRandom(1);
-    return Stream.generate(
-            () ->
-                new Lengths(
-                    (int) Math.ceil(prompt * Math.min(6, factors.draw(random))),
-                    (int) Math.ceil(answer * factors.draw(random))))
+    return Stream.generate(() ->
+            new Lengths(
+                (int) Math.ceil(prompt * Math.min(6, factors.draw(random))),
+                (int) Math.ceil(answer * factors.draw(random))))
         .limit(DRAWN_LENGTHS)
         .toList();
   }
@@ -119,11 +118,10 @@ public final class ModelProfile {
   public double throughput() {
     double seconds =
         lengths.stream()
-            .mapToDouble(
-                each ->
-                    COMPUTED_SECONDS * ((1 - cachedShare) * each.prompt + each.answer)
-                        + CACHED_SECONDS * each.answer * (each.prompt + each.answer / 2.0)
-                        + FIXED_SECONDS * each.answer / slots)
+            .mapToDouble(each ->
+                COMPUTED_SECONDS * ((1 - cachedShare) * each.prompt + each.answer)
+                    + CACHED_SECONDS * each.answer * (each.prompt + each.answer / 2.0)
+                    + FIXED_SECONDS * each.answer / slots)
             .average()
             .orElseThrow();
     return 1 / (slowdown * seconds);

@@ -99,9 +99,8 @@ class RealSimulatedAnswersTest {
         Map<String, Double> expected = samples(real, query);
         Map<String, Double> actual = samples(simulated, query);
         assertThat(actual.keySet()).isEqualTo(expected.keySet());
-        expected.forEach(
-            (key, value) ->
-                assertThat(actual.get(key)).as(key).isCloseTo(value, within(1e-6 * (1 + value))));
+        expected.forEach((key, value) ->
+            assertThat(actual.get(key)).as(key).isCloseTo(value, within(1e-6 * (1 + value))));
         expected.keySet().forEach(key -> answered.add(key.split("/", -1)[0]));
       }
     } finally {
@@ -239,10 +238,9 @@ class RealSimulatedAnswersTest {
                 SignalSettings.defaults()),
             2);
     Stream.of(Optional.<LatencyObjective>empty(), Optional.of(new LatencyObjective(0.5, 95)))
-        .forEach(
-            latency ->
-                scheduler.await(
-                    histories.earlier(SHOP, 99.9, latency, Instant.ofEpochSecond(BEGIN + 2400))));
+        .forEach(latency ->
+            scheduler.await(
+                histories.earlier(SHOP, 99.9, latency, Instant.ofEpochSecond(BEGIN + 2400))));
   }
 
   private QueryApi recording(QueryApi simulated) {

@@ -143,10 +143,9 @@ abstract class ReleasedStoreContract {
         .containsAll(
             migrated
                 .lines()
-                .filter(
-                    line ->
-                        !line.matches(
-                            "replica\\.(capacity|startup_seconds|probe_loss|background|trial).*"))
+                .filter(line ->
+                    !line.matches(
+                        "replica\\.(capacity|startup_seconds|probe_loss|background|trial).*"))
                 .toList());
   }
 
@@ -204,10 +203,9 @@ abstract class ReleasedStoreContract {
   private static List<String> unmigrated(String document) {
     return document
         .lines()
-        .filter(
-            line ->
-                !line.matches(
-                    "(replica\\.(outage|doubt|former_rate|former_stretch|suspect|cost|version|capacity|concurrency_limit|highest_rate|stretch|since|limit|probe\\.replicas)|outcomes\\.refused)[ .].*"))
+        .filter(line ->
+            !line.matches(
+                "(replica\\.(outage|doubt|former_rate|former_stretch|suspect|cost|version|capacity|concurrency_limit|highest_rate|stretch|since|limit|probe\\.replicas)|outcomes\\.refused)[ .].*"))
         .toList();
   }
 
@@ -219,12 +217,11 @@ abstract class ReleasedStoreContract {
 
   private static String documentOf(String app, List<StateRecord> saved) {
     return saved.stream()
-        .flatMap(
-            record ->
-                record instanceof StateRecord.Document document
-                        && document.target().app().startsWith(app)
-                    ? Stream.of(document.text())
-                    : Stream.empty())
+        .flatMap(record ->
+            record instanceof StateRecord.Document document
+                    && document.target().app().startsWith(app)
+                ? Stream.of(document.text())
+                : Stream.empty())
         .findAny()
         .orElseThrow();
   }

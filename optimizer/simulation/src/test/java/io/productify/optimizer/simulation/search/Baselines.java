@@ -56,10 +56,9 @@ record Baselines(boolean hopeless, double neededUtilization, List<Score> hpas) {
     Played oracle =
         Played.under(any -> OptionalInt.of(world.max()), world.scenario(), world.seconds());
     return oracle.harms().stream()
-        .anyMatch(
-            harm ->
-                harm.stream()
-                    .filter(each -> each.second() >= harm.get(0).second() + Judge.HOUR_SECONDS)
-                    .anyMatch(each -> world.isSettled(each.second(), Judge.HOUR_SECONDS)));
+        .anyMatch(harm ->
+            harm.stream()
+                .filter(each -> each.second() >= harm.get(0).second() + Judge.HOUR_SECONDS)
+                .anyMatch(each -> world.isSettled(each.second(), Judge.HOUR_SECONDS)));
   }
 }

@@ -40,9 +40,8 @@ record Harms(World world, Played run, Played atMax, Optional<Double> latencySeco
   boolean isSlow(long minute) {
     return latencySeconds
         .map(BUCKET_BOUNDS::indexOf)
-        .map(
-            bucket ->
-                late(run.minute(minute), bucket) - late(atMax.minute(minute), bucket) > MANY_LATE)
+        .map(bucket ->
+            late(run.minute(minute), bucket) - late(atMax.minute(minute), bucket) > MANY_LATE)
         .orElseGet(
             () -> waiting(run.minute(minute)) > LONG_WAITING && waiting(atMax.minute(minute)) < 1);
   }
@@ -104,12 +103,11 @@ record Harms(World world, Played run, Played atMax, Optional<Double> latencySeco
   private long backlogSeconds(Moment moment) {
     return world
         .queue()
-        .map(
-            queue ->
-                Math.round(
-                    moment.step().traffic().counted().seconds()
-                        / (world.max() * queue.throughput()
-                            - world.load().applyAsDouble(moment.second()))))
+        .map(queue ->
+            Math.round(
+                moment.step().traffic().counted().seconds()
+                    / (world.max() * queue.throughput()
+                        - world.load().applyAsDouble(moment.second()))))
         .orElse(0L);
   }
 }

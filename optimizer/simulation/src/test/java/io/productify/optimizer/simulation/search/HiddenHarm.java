@@ -48,11 +48,10 @@ final class HiddenHarm {
         run.harms().stream()
             .flatMap(List::stream)
             .filter(moment -> moment.second() % 60 == 0 && !world.isUnscraped(moment.second()))
-            .mapToDouble(
-                first ->
-                    60
-                        * Math.max(
-                            0, Played.coresAbove(run.between(first.second(), first.second() + 60))))
+            .mapToDouble(first ->
+                60
+                    * Math.max(
+                        0, Played.coresAbove(run.between(first.second(), first.second() + 60))))
             .sum();
     double reported = slo.windowRequests() * (1 - slo.served() / 100);
     double unresolved = RESOLVED_SECONDS * slo.windowRequests() / run.seconds();
@@ -91,10 +90,9 @@ final class HiddenHarm {
   private Optional<String> unknownWithoutACause(QueueWorlds.Workers queue) {
     long seconds =
         run.moments().stream()
-            .takeWhile(
-                each ->
-                    !world.has(each.second(), Fault.HELD_ITEMS)
-                        && !world.has(each.second(), Fault.LEFT_TOPIC))
+            .takeWhile(each ->
+                !world.has(each.second(), Fault.HELD_ITEMS)
+                    && !world.has(each.second(), Fault.LEFT_TOPIC))
             .filter(each -> each.plan().unknown())
             .mapToLong(each -> each.step().seconds())
             .sum();
@@ -125,11 +123,9 @@ final class HiddenHarm {
     double all = Played.lost(run.moments());
     double unresolved = RESOLVED_SECONDS * slo.windowRequests() / run.seconds();
     return isUnderstated("late", reported + unresolved, visible)
-        .or(
-            () ->
-                Optional.of(
-                        "%.0f items are reported as late, and %.0f were".formatted(reported, all))
-                    .filter(any -> reported > all + 0.02 * slo.windowRequests()));
+        .or(() ->
+            Optional.of("%.0f items are reported as late, and %.0f were".formatted(reported, all))
+                .filter(any -> reported > all + 0.02 * slo.windowRequests()));
   }
 
   private Optional<String> unbookedLoss() {

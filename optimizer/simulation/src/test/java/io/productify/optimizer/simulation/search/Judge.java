@@ -107,10 +107,9 @@ final class Judge {
     return harms.all().stream()
         .filter(harm -> harms.clock(harm) > allowed())
         .findFirst()
-        .map(
-            harm ->
-                "harm for %d s from %s, where %d s are allowed"
-                    .formatted(harms.clock(harm), Scenario.clock(harm.get(0).second()), allowed()));
+        .map(harm ->
+            "harm for %d s from %s, where %d s are allowed"
+                .formatted(harms.clock(harm), Scenario.clock(harm.get(0).second()), allowed()));
   }
 
   Timeline timeline() {
@@ -150,10 +149,9 @@ final class Judge {
     List<Moment> own =
         harm.stream()
             .filter(moment -> moment.second() >= removals.get(0).second())
-            .filter(
-                moment ->
-                    !Played.isHarm(
-                        kept.between(moment.second() / 60 * 60, moment.second() / 60 * 60 + 60)))
+            .filter(moment ->
+                !Played.isHarm(
+                    kept.between(moment.second() / 60 * 60, moment.second() / 60 * 60 + 60)))
             .toList();
     int step = harm.get(0).step().seconds();
     return new OwnHarm(
@@ -236,14 +234,13 @@ final class Judge {
         .filter(moment -> world.load().applyAsDouble(moment.second()) >= 0.99 * load)
         .findFirst()
         .filter(moment -> !world.changes(second, moment.second()))
-        .map(
-            moment ->
-                "%d replicas lost requests at %s and once more, and the count is %d again at %s"
-                    .formatted(
-                        count,
-                        Scenario.clock(second),
-                        moment.step().desired(),
-                        Scenario.clock(moment.second())));
+        .map(moment ->
+            "%d replicas lost requests at %s and once more, and the count is %d again at %s"
+                .formatted(
+                    count,
+                    Scenario.clock(second),
+                    moment.step().desired(),
+                    Scenario.clock(moment.second())));
   }
 
   /**

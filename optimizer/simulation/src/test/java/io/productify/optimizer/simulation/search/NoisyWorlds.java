@@ -28,20 +28,19 @@ final class NoisyWorlds {
   }
 
   private static World of(World quiet, boolean trait) {
-    return quiet.changed(
-        scenario -> {
-          World.Draw draw = new World.Draw(new SplittableRandom(quiet.seed()).split().split());
-          ServiceProfile profile = scenario.profile();
-          profile.noise(noise(draw));
-          if (quiet.queue().isEmpty()) {
-            addRoute(draw, profile);
-            profile.awaits(profile.workSeconds() * draw.of(0.0, 0.5, 2.0));
-            if (trait) {
-              harden(draw, scenario, quiet.byCpu());
-            }
-          }
-          return scenario;
-        });
+    return quiet.changed(scenario -> {
+      World.Draw draw = new World.Draw(new SplittableRandom(quiet.seed()).split().split());
+      ServiceProfile profile = scenario.profile();
+      profile.noise(noise(draw));
+      if (quiet.queue().isEmpty()) {
+        addRoute(draw, profile);
+        profile.awaits(profile.workSeconds() * draw.of(0.0, 0.5, 2.0));
+        if (trait) {
+          harden(draw, scenario, quiet.byCpu());
+        }
+      }
+      return scenario;
+    });
   }
 
   /**

@@ -55,13 +55,12 @@ final class RequestWorlds {
     OptionalDouble multiple = statedMultiple(seed);
     return multiple.isEmpty()
         ? world
-        : world.changed(
-            scenario ->
-                state(
-                    scenario,
-                    Resource.of(seed),
-                    LIMITS.limit(seed, () -> TrueLimit.of(withoutALimit(seed))),
-                    multiple.getAsDouble()));
+        : world.changed(scenario ->
+            state(
+                scenario,
+                Resource.of(seed),
+                LIMITS.limit(seed, () -> TrueLimit.of(withoutALimit(seed))),
+                multiple.getAsDouble()));
   }
 
   static boolean statesTooMuch(long seed) {

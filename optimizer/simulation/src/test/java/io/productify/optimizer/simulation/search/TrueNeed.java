@@ -27,14 +27,13 @@ record TrueNeed(World world, double utilization) {
     Played atMax = Played.atMax(world, world.seconds());
     return UTILIZATIONS.stream()
         .map(utilization -> new TrueNeed(world, utilization))
-        .filter(
-            need ->
-                keepsThePromise(
-                    new Harms(
-                        world,
-                        Played.on(need.counts(), world.scenario(), world.seconds()),
-                        atMax,
-                        world.scenario().latencySeconds())))
+        .filter(need ->
+            keepsThePromise(
+                new Harms(
+                    world,
+                    Played.on(need.counts(), world.scenario(), world.seconds()),
+                    atMax,
+                    world.scenario().latencySeconds())))
         .findFirst()
         .orElse(new TrueNeed(world, 0));
   }
@@ -60,11 +59,10 @@ record TrueNeed(World world, double utilization) {
     double workers = profile.throughput() * profile.workSeconds();
     return world.events().stream()
         .filter(event -> event.lasts() && event.second() <= second)
-        .mapToDouble(
-            event ->
-                event.fault() == Fault.SMALLER_POOL
-                    ? Math.max(1, Math.round(event.amount() * Math.rint(workers))) / workers
-                    : event.amount())
+        .mapToDouble(event ->
+            event.fault() == Fault.SMALLER_POOL
+                ? Math.max(1, Math.round(event.amount() * Math.rint(workers))) / workers
+                : event.amount())
         .reduce(profile.throughput(), (rate, share) -> rate * share);
   }
 

@@ -320,12 +320,11 @@ record World(
   boolean changes(long from, long until) {
     return events.stream()
         .filter(event -> OF_THE_SERVICE.contains(event.fault()) || event.fault() == Fault.RESIZE)
-        .anyMatch(
-            event ->
-                (event.fault() == Fault.ROLLOUT || event.fault() == Fault.REPLICA_CRASH)
-                    ? (event.second() <= until && event.endSecond() + settlingSeconds() >= from)
-                    : LongStream.of(event.second(), event.endSecond())
-                        .anyMatch(second -> from <= second && second <= until));
+        .anyMatch(event ->
+            (event.fault() == Fault.ROLLOUT || event.fault() == Fault.REPLICA_CRASH)
+                ? (event.second() <= until && event.endSecond() + settlingSeconds() >= from)
+                : LongStream.of(event.second(), event.endSecond())
+                    .anyMatch(second -> from <= second && second <= until));
   }
 
   /** Tells whether a dependency fails so many requests that no count serves the clients well. */
@@ -341,11 +340,10 @@ record World(
   /** Tells whether it lacks any of the seconds up to one. */
   boolean wasUnscraped(long second, int length) {
     return events.stream()
-        .anyMatch(
-            event ->
-                event.fault() == Fault.LOST_SCRAPES
-                    && event.second() <= second
-                    && second - length < event.endSecond());
+        .anyMatch(event ->
+            event.fault() == Fault.LOST_SCRAPES
+                && event.second() <= second
+                && second - length < event.endSecond());
   }
 
   /**

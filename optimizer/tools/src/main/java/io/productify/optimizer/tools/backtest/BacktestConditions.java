@@ -241,11 +241,10 @@ final class BacktestConditions {
   /** Returns a warning for each service level that is probably the decimals of the one before. */
   List<String> doubts() {
     return serviceLevels.stream()
-        .filter(
-            level ->
-                Parameter.SERVICE_LEVEL.accept(level) instanceof Double percent
-                    && percent > 0
-                    && percent < 50)
+        .filter(level ->
+            Parameter.SERVICE_LEVEL.accept(level) instanceof Double percent
+                && percent > 0
+                && percent < 50)
         .map(
             "--service-level %s is below 50 %%: a comma separates levels, so write 99.9 with a point"
                 ::formatted)
@@ -318,18 +317,13 @@ final class BacktestConditions {
             : serviceLevels;
     return levels.stream()
         .map(Parameter.SERVICE_LEVEL::accept)
-        .map(
-            level -> {
-              require(!level.equals(0.0), "--max-wait needs a service level above 0");
-              Map<Parameter, Object> policy = new HashMap<>(typed);
-              policy.putAll(
-                  Map.of(Parameter.SERVICE_LEVEL, level, Parameter.MAX_WAIT, maxWaitSeconds));
-              return new QueueReplay(
-                  played,
-                  policy,
-                  new Limits(min, max),
-                  startupSeconds == null ? 60 : startupSeconds);
-            })
+        .map(level -> {
+          require(!level.equals(0.0), "--max-wait needs a service level above 0");
+          Map<Parameter, Object> policy = new HashMap<>(typed);
+          policy.putAll(Map.of(Parameter.SERVICE_LEVEL, level, Parameter.MAX_WAIT, maxWaitSeconds));
+          return new QueueReplay(
+              played, policy, new Limits(min, max), startupSeconds == null ? 60 : startupSeconds);
+        })
         .toList();
   }
 

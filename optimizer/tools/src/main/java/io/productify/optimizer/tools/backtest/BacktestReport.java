@@ -64,22 +64,21 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
         "relative",
         "ms");
     rows(replay)
-        .forEach(
-            row -> {
-              Ledger ledger = row.ledger();
-              table.row(
-                  "  " + row.name(),
-                  decimal(ledger.replicaHours(), 1),
-                  percent(ledger.unservedShare(), 3),
-                  ledger.lackingSeconds(),
-                  decimal(ledger.largestDeficit(), 2),
-                  ledger.changes(),
-                  ledger.reversals(),
-                  percent(ledger.meanUtilization(), 1),
-                  decimal(ledger.cost(), 1),
-                  decimal(replay.relativeCost(row), 3),
-                  row.planning().map(planning -> decimal(planning.millisEach(), 2)).orElse(""));
-            });
+        .forEach(row -> {
+          Ledger ledger = row.ledger();
+          table.row(
+              "  " + row.name(),
+              decimal(ledger.replicaHours(), 1),
+              percent(ledger.unservedShare(), 3),
+              ledger.lackingSeconds(),
+              decimal(ledger.largestDeficit(), 2),
+              ledger.changes(),
+              ledger.reversals(),
+              percent(ledger.meanUtilization(), 1),
+              decimal(ledger.cost(), 1),
+              decimal(replay.relativeCost(row), 3),
+              row.planning().map(planning -> decimal(planning.millisEach(), 2)).orElse(""));
+        });
     PlayedTrace played = replay.played();
     StringBuilder text = new StringBuilder();
     text.append(
@@ -97,11 +96,10 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
     if (replay.rows().stream().anyMatch(row -> row.ledger().isCounted())) {
       replay
           .rows()
-          .forEach(
-              row ->
-                  text.append(
-                      "  good requests: %s with %s\n"
-                          .formatted(percent(row.ledger().goodShare(), 3), row.name())));
+          .forEach(row ->
+              text.append(
+                  "  good requests: %s with %s\n"
+                      .formatted(percent(row.ledger().goodShare(), 3), row.name())));
     }
     replay.rows().stream()
         .filter(row -> row.ledger().isCounted() && row.planning().isPresent())
@@ -231,12 +229,11 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
     json.put("cost_of_shortfall", ledger.costOfShortfall());
     json.put("cost_of_changes", ledger.costOfChanges());
     row.planning()
-        .ifPresent(
-            planning -> {
-              json.put("plans", planning.plans());
-              json.put("fallbacks", planning.fallbacks());
-              json.put("trials", planning.trials().stream().map(Instant::toString).toList());
-            });
+        .ifPresent(planning -> {
+          json.put("plans", planning.plans());
+          json.put("fallbacks", planning.fallbacks());
+          json.put("trials", planning.trials().stream().map(Instant::toString).toList());
+        });
     return json;
   }
 

@@ -40,15 +40,14 @@ record QueueBacktest(List<QueueReplay.Result> queues) {
     TextTable table = new TextTable(2);
     table.row("scaling", "thresholds", "items in time", "SLO", "replica-hours", "peak backlog");
     Stream.concat(Stream.of(result.optimizer()), result.rules().stream())
-        .forEach(
-            row ->
-                table.row(
-                    row.name(),
-                    row.thresholds(),
-                    TextTable.percent(row.inTimePercent() / 100, 3),
-                    row.kept() ? "kept" : "missed",
-                    TextTable.decimal(row.replicaHours(), 1),
-                    row.peakBacklog()));
+        .forEach(row ->
+            table.row(
+                row.name(),
+                row.thresholds(),
+                TextTable.percent(row.inTimePercent() / 100, 3),
+                row.kept() ? "kept" : "missed",
+                TextTable.decimal(row.replicaHours(), 1),
+                row.peakBacklog()));
     return "%s: %s %% of the items with a waiting time of at most %d s; a worker finishes %s items/s\n%s"
         .formatted(
             Excerpt.line(result.trace()),

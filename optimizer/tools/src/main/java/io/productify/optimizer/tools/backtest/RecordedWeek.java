@@ -39,10 +39,9 @@ record RecordedWeek(Summary summary, UsageHistory minutes) {
         IntStream.range(0, week.has(Usage.REQUEST_RATE) ? week.grid().length() : 0)
             .filter(step -> week.at(Usage.REQUEST_RATE, step) >= 0)
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        file + " has no week to play: record again while Prometheus can be read"));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    file + " has no week to play: record again while Prometheus can be read"));
     return new RecordedWeek(summary, week.part(first, week.grid().length()));
   }
 
@@ -60,10 +59,9 @@ record RecordedWeek(Summary summary, UsageHistory minutes) {
   /** Sets the options that are not typed, and returns them as they would be typed. */
   String setDefaults(CommandLine command) {
     Predicate<String> typed = command.getParseResult()::hasMatchedOption;
-    OF_EXPORTS.forEach(
-        option ->
-            Tool.require(
-                !typed.test(option), option + " has no effect on a recording, so leave it out"));
+    OF_EXPORTS.forEach(option ->
+        Tool.require(
+            !typed.test(option), option + " has no effect on a recording, so leave it out"));
     Tool.require(
         (summary.unit() == Summary.Unit.ITEMS) == typed.test("--max-wait"),
         "--max-wait is needed for the recording of a queue, and for no other");

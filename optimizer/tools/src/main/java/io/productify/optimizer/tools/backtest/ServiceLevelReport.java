@@ -68,10 +68,10 @@ record ServiceLevelReport(List<ReplayReport> replays) {
     }
     double mean = StatUtils.geometricMean(costs.stream().mapToDouble(cost -> cost).toArray());
     return """
-        %s: replica-hours over the fewest, %% of the load served (best reactive rule)
-        %sgeometric mean of the replica-hours over the fewest: %s
+    %s: replica-hours over the fewest, %% of the load served (best reactive rule)
+    %sgeometric mean of the replica-hours over the fewest: %s
 
-        """
+    """
         .formatted(engine, table, decimal(mean, 3));
   }
 

@@ -69,10 +69,9 @@ final class ServiceOptions {
             Arrays.stream(ReplicaKind.values())
                 .filter(each -> each.label().equalsIgnoreCase(kind.strip()))
                 .findFirst()
-                .orElseThrow(
-                    () ->
-                        new IllegalArgumentException(
-                            "--replica must be ideal, pool, single or shedding, was " + kind)),
+                .orElseThrow(() ->
+                    new IllegalArgumentException(
+                        "--replica must be ideal, pool, single or shedding, was " + kind)),
             OptionalDouble.empty(),
             Stream.concat(
                     releases.stream().map(text -> release(parts("--release", text, 2), seconds)),

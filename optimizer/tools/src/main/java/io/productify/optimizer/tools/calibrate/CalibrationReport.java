@@ -178,21 +178,20 @@ record CalibrationReport(
     calibration
         .load()
         .known()
-        .ifPresent(
-            load -> {
-              json.put("requests_per_second", load.requestsPerSecond());
-              json.put("capacity_per_replica", capacity(load));
-              json.put("utilization", load.utilization());
-              json.put("slow_from_utilization", load.knee().orElse(Double.NaN));
-              json.put("response_seconds", responseSeconds());
-              json.put("response_measured", load.responseSeconds().isPresent());
-              json.put("request_weight", requestWeight);
-              json.put("line_intercept", load.line().intercept());
-              json.put("line_slope", load.line().slope());
-              json.put("line_levels", load.levels());
-              json.put("typical_error", load.typicalError());
-              json.put("by_quarters", load.quarters());
-            });
+        .ifPresent(load -> {
+          json.put("requests_per_second", load.requestsPerSecond());
+          json.put("capacity_per_replica", capacity(load));
+          json.put("utilization", load.utilization());
+          json.put("slow_from_utilization", load.knee().orElse(Double.NaN));
+          json.put("response_seconds", responseSeconds());
+          json.put("response_measured", load.responseSeconds().isPresent());
+          json.put("request_weight", requestWeight);
+          json.put("line_intercept", load.line().intercept());
+          json.put("line_slope", load.line().slope());
+          json.put("line_levels", load.levels());
+          json.put("typical_error", load.typicalError());
+          json.put("by_quarters", load.quarters());
+        });
     return json;
   }
 
@@ -201,12 +200,11 @@ record CalibrationReport(
     calibration
         .delay()
         .known()
-        .ifPresent(
-            delay -> {
-              json.put("median_seconds", delay.medianSeconds());
-              json.put("ninetieth_percentile_seconds", delay.ninetiethSeconds());
-              json.put("startup_delay_steps", delaySteps(delay));
-            });
+        .ifPresent(delay -> {
+          json.put("median_seconds", delay.medianSeconds());
+          json.put("ninetieth_percentile_seconds", delay.ninetiethSeconds());
+          json.put("startup_delay_steps", delaySteps(delay));
+        });
     Startups startups = calibration.startups();
     json.put("resolution_seconds", grid.stepSeconds());
     json.put("until", startups.ready().map(Usage::label).orElse(null));

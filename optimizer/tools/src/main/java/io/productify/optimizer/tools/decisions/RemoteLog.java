@@ -122,9 +122,8 @@ final class RemoteLog {
     query.direction().ifPresent(to -> parameters.put("direction", to.label()));
     parameters.put("limit", String.valueOf(query.limit()));
     return parameters.entrySet().stream()
-        .map(
-            each ->
-                each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
+        .map(each ->
+            each.getKey() + "=" + URLEncoder.encode(each.getValue(), StandardCharsets.UTF_8))
         .collect(Collectors.joining("&"));
   }
 }

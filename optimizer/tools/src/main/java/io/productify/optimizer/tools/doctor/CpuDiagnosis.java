@@ -24,10 +24,8 @@ record CpuDiagnosis(MetricsWindow window, Platform platform) {
         cpu.request()
             .filter(cores -> cores > 0)
             .map(cores -> LimitAdvice.ofCpu(LimitAdvice.CPU_SHARE * cores, 0))
-            .flatMap(
-                advice ->
-                    LimitDiagnosis.finding(
-                        advice, platform, LimitAdvice.HEADROOM * load, replicas));
+            .flatMap(advice ->
+                LimitDiagnosis.finding(advice, platform, LimitAdvice.HEADROOM * load, replicas));
     return Stream.concat(series(cpu, load, replicas), saving.stream()).toList();
   }
 

@@ -168,15 +168,14 @@ record Diagnosis(
     return own.stream()
         .flatMap(each -> each.scrapeIntervalSeconds().stream().boxed())
         .max(Integer::compare)
-        .map(
-            seconds ->
-                seconds <= SLOWEST_SCRAPE_SECONDS
-                    ? new Finding(State.OK, "interval", seconds + " s")
-                    : new Finding(
-                        State.NOTE,
-                        "interval",
-                        "%d s, so a surge is seen minutes late: export and scrape it at least once a minute"
-                            .formatted(seconds)));
+        .map(seconds ->
+            seconds <= SLOWEST_SCRAPE_SECONDS
+                ? new Finding(State.OK, "interval", seconds + " s")
+                : new Finding(
+                    State.NOTE,
+                    "interval",
+                    "%d s, so a surge is seen minutes late: export and scrape it at least once a minute"
+                        .formatted(seconds)));
   }
 
   private Optional<Finding> namesakes(List<FoundLoad> own) {
@@ -249,17 +248,15 @@ record Diagnosis(
     return reading
         .sizeDoubt()
         .map(why -> new Finding(State.NOTE, subject, why))
-        .or(
-            () ->
-                reading
-                    .allocation()
-                    .map(
-                        size ->
-                            "a replica has %s MHz and %s MiB"
-                                .formatted(
-                                    TextTable.four(size.cpuMhz()),
-                                    TextTable.four(size.memoryBytes() / (1 << 20))))
-                    .map(text -> new Finding(State.OK, subject, text)))
+        .or(() ->
+            reading
+                .allocation()
+                .map(size ->
+                    "a replica has %s MHz and %s MiB"
+                        .formatted(
+                            TextTable.four(size.cpuMhz()),
+                            TextTable.four(size.memoryBytes() / (1 << 20))))
+                .map(text -> new Finding(State.OK, subject, text)))
         .orElse(
             new Finding(
                 State.NOTE,

@@ -95,11 +95,10 @@ public final class Doctor extends Tool {
     SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
 
     Platform platform =
-        checked(
-            () ->
-                platformName == null
-                    ? Platform.of("optimizer.platform", config.platform())
-                    : Platform.of("--platform", platformName));
+        checked(() ->
+            platformName == null
+                ? Platform.of("optimizer.platform", config.platform())
+                : Platform.of("--platform", platformName));
     Optional<ScalingTarget> target = checked(() -> target(settings, platform));
     Optional<String> ofReplicas = checked(() -> replicaMatchers(target, settings));
     if (config.timezone().isEmpty()
@@ -246,9 +245,8 @@ public final class Doctor extends Tool {
 
   private boolean printsAFault(List<Diagnosis.Finding> findings) {
     TextTable table = new TextTable(3);
-    findings.forEach(
-        finding ->
-            table.row(finding.state().label(), finding.subject(), Excerpt.line(finding.text())));
+    findings.forEach(finding ->
+        table.row(finding.state().label(), finding.subject(), Excerpt.line(finding.text())));
     print(table.toString());
     return findings.stream().anyMatch(finding -> finding.state() == Diagnosis.State.FAULT);
   }

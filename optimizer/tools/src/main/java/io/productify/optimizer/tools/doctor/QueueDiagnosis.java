@@ -21,17 +21,15 @@ record QueueDiagnosis(QueueReading queue) {
     String setup = queue.broker().setup();
     queue
         .doubt()
-        .ifPresent(
-            why ->
-                findings.add(
-                    queue.countsDone()
-                        ? new Finding(
-                            State.NOTE, "finished items", why + ", so no worker is removed")
-                        : new Finding(
-                            State.FAULT,
-                            "finished items",
-                            "%s, so no worker is removed, and the late share is unknown. It appears with the first item if you %s"
-                                .formatted(why, setup))));
+        .ifPresent(why ->
+            findings.add(
+                queue.countsDone()
+                    ? new Finding(State.NOTE, "finished items", why + ", so no worker is removed")
+                    : new Finding(
+                        State.FAULT,
+                        "finished items",
+                        "%s, so no worker is removed, and the late share is unknown. It appears with the first item if you %s"
+                            .formatted(why, setup))));
     if (queue.countsDone() && queue.broker().mayCountArrivals() && !queue.countsArrivals()) {
       findings.add(
           new Finding(

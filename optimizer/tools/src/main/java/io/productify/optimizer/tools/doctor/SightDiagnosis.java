@@ -59,26 +59,22 @@ record SightDiagnosis(Identity identity, LoadSources sources, Platform platform)
     if (named.isCountedByProxy()) {
       return partial
           .flatMap(any -> choice.best())
-          .map(
-              inside ->
-                  better(
-                      inside,
-                      "the replicas count %s, so some do not pass this proxy"
-                          .formatted(rate(inside))));
+          .map(inside ->
+              better(
+                  inside,
+                  "the replicas count %s, so some do not pass this proxy".formatted(rate(inside))));
     }
     return choice
         .best()
         .filter(FoundLoad::isCountedByProxy)
         .map(proxy -> better(proxy, "a proxy counts all of its requests, and sees an overload"))
-        .or(
-            () ->
-                partial.map(
-                    proxy ->
-                        new Finding(
-                            State.OK,
-                            "proxy",
-                            "%s counts only %s, so keep this load"
-                                .formatted(proxy.load().text(), rate(proxy)))));
+        .or(() ->
+            partial.map(proxy ->
+                new Finding(
+                    State.OK,
+                    "proxy",
+                    "%s counts only %s, so keep this load"
+                        .formatted(proxy.load().text(), rate(proxy)))));
   }
 
   private Finding better(FoundLoad load, String why) {

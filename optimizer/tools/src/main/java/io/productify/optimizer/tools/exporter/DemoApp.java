@@ -60,17 +60,16 @@ final class DemoApp {
    */
   synchronized void change(Map<String, String> parameters, double second) {
     Map<Series, Double> held = new EnumMap<>(Series.class);
-    parameters.forEach(
-        (key, value) -> {
-          switch (key) {
-            case "shape" -> require(value.equals("diurnal"), "shape must be diurnal, was " + value);
-            case "replicas" ->
-                require(
-                    value.matches("[0-9]{1,3}|1000"),
-                    "replicas must be a whole number from 0 to 1000, was " + value);
-            default -> held.put(seriesOf(key), amount(key, value));
-          }
-        });
+    parameters.forEach((key, value) -> {
+      switch (key) {
+        case "shape" -> require(value.equals("diurnal"), "shape must be diurnal, was " + value);
+        case "replicas" ->
+            require(
+                value.matches("[0-9]{1,3}|1000"),
+                "replicas must be a whole number from 0 to 1000, was " + value);
+        default -> held.put(seriesOf(key), amount(key, value));
+      }
+    });
     count(second);
     if (parameters.containsKey("shape")) {
       fixed.clear();
@@ -95,15 +94,12 @@ final class DemoApp {
     return all.stream()
         .filter(series -> parameterOf(series).equals(parameter))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "unknown parameter %s; known are app, shape, replicas, %s"
-                        .formatted(
-                            parameter,
-                            all.stream()
-                                .map(DemoApp::parameterOf)
-                                .collect(Collectors.joining(", ")))));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "unknown parameter %s; known are app, shape, replicas, %s"
+                    .formatted(
+                        parameter,
+                        all.stream().map(DemoApp::parameterOf).collect(Collectors.joining(", ")))));
   }
 
   private static String parameterOf(Series series) {

@@ -36,22 +36,20 @@ final class Exposition {
   private void metric(Series.Metric metric) {
     String name = metric.defaultName();
     head(name, metric.meaning() + ".", metric.counter() ? "counter" : "gauge");
-    apps.forEach(
-        (target, view) ->
-            sample(
-                name,
-                label(MetricNames.APP_LABEL, target.app()),
-                view.samples().getOrDefault(metric, 0.0)));
+    apps.forEach((target, view) ->
+        sample(
+            name,
+            label(MetricNames.APP_LABEL, target.app()),
+            view.samples().getOrDefault(metric, 0.0)));
   }
 
   private void allocations(String name, String help, double value) {
     head(name, help, "gauge");
-    apps.forEach(
-        (target, view) -> {
-          for (int i = 0; i < view.replicas(); i++) {
-            sample(name, allocation(target, i), value);
-          }
-        });
+    apps.forEach((target, view) -> {
+      for (int i = 0; i < view.replicas(); i++) {
+        sample(name, allocation(target, i), value);
+      }
+    });
   }
 
   private static String allocation(ScalingTarget target, int index) {

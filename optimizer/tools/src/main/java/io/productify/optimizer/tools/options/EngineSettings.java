@@ -36,38 +36,33 @@ public final class EngineSettings {
   /** Returns the settings that are fields of an application's policy. */
   private static Map<String, Object> policy(Map<String, String> settings) {
     Map<String, Object> policy = new HashMap<>();
-    settings.forEach(
-        (key, value) ->
-            PolicyField.of(key)
-                .ifPresent(
-                    field -> {
-                      if (field.parse(value).isEmpty()) {
-                        throw new IllegalArgumentException(
-                            "%s must be %s".formatted(key, field.legal()));
-                      }
-                      policy.put(key, value);
-                    }));
+    settings.forEach((key, value) ->
+        PolicyField.of(key)
+            .ifPresent(field -> {
+              if (field.parse(value).isEmpty()) {
+                throw new IllegalArgumentException("%s must be %s".formatted(key, field.legal()));
+              }
+              policy.put(key, value);
+            }));
     return policy;
   }
 
   /** Returns planning parameters in their types; the message for a wrong one names the key. */
   public static Map<Parameter, Object> parameters(Map<String, String> values) {
     Map<Parameter, Object> accepted = new EnumMap<>(Parameter.class);
-    values.forEach(
-        (key, value) -> {
-          Parameter parameter =
-              Parameter.of(key)
-                  .orElseThrow(
-                      () ->
-                          new IllegalArgumentException(
-                              "there is no planning parameter %s%s, there are %s"
-                                  .formatted(key, Parameter.hint(key), Parameter.keys())));
-          try {
-            accepted.put(parameter, parameter.accept(value));
-          } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(key + " " + e.getMessage(), e);
-          }
-        });
+    values.forEach((key, value) -> {
+      Parameter parameter =
+          Parameter.of(key)
+              .orElseThrow(() ->
+                  new IllegalArgumentException(
+                      "there is no planning parameter %s%s, there are %s"
+                          .formatted(key, Parameter.hint(key), Parameter.keys())));
+      try {
+        accepted.put(parameter, parameter.accept(value));
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException(key + " " + e.getMessage(), e);
+      }
+    });
     return accepted;
   }
 }

@@ -73,10 +73,9 @@ public final class TraceReader {
         seconds == null ? OptionalInt.empty() : OptionalInt.of(seconds),
         columns,
         WeekTime.zone(zone)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "--zone must be a time zone such as UTC or Europe/Berlin, was " + zone)),
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "--zone must be a time zone such as UTC or Europe/Berlin, was " + zone)),
         choice(
             "--values",
             values,

@@ -90,13 +90,12 @@ final class ContenderRun {
     return new ReplayReport.Row(
         name,
         ledger,
-        plugin.map(
-            planned ->
-                new ReplayReport.Planning(
-                    planned.plans(),
-                    planningNanos / 1e6 / Math.max(1, planned.plans()),
-                    planned.fallbacks(),
-                    planned.serviceLevel(),
-                    List.copyOf(trials))));
+        plugin.map(planned ->
+            new ReplayReport.Planning(
+                planned.plans(),
+                planningNanos / 1e6 / Math.max(1, planned.plans()),
+                planned.fallbacks(),
+                planned.serviceLevel(),
+                List.copyOf(trials))));
   }
 }

@@ -108,16 +108,15 @@ public final class ForecastScore {
   public List<AtHorizon> horizons() {
     double scale = played.persistenceError();
     List<AtHorizon> horizons = new ArrayList<>();
-    sums.forEach(
-        (steps, at) ->
-            horizons.add(
-                new AtHorizon(
-                    steps,
-                    at.forecasts,
-                    at.absoluteError / at.forecasts / scale,
-                    at.error / at.load,
-                    (double) at.covered / at.forecasts,
-                    (double) at.coveredAboveZero / at.aboveZero)));
+    sums.forEach((steps, at) ->
+        horizons.add(
+            new AtHorizon(
+                steps,
+                at.forecasts,
+                at.absoluteError / at.forecasts / scale,
+                at.error / at.load,
+                (double) at.covered / at.forecasts,
+                (double) at.coveredAboveZero / at.aboveZero)));
     return horizons;
   }
 

@@ -115,13 +115,12 @@ public record QueueReplay(
             .service(new ServiceProfile().workers(1, 1 / played.requestsPerSecondPerReplica()))
             .history(
                 Math.min(history.toSeconds(), (long) played.first() * played.stepSeconds()) + "s")
-            .load(
-                second ->
-                    rates[
-                        (int)
-                            Math.min(
-                                rates.length - 1,
-                                played.first() + Math.floorDiv(second, played.stepSeconds()))]);
+            .load(second ->
+                rates[
+                    (int)
+                        Math.min(
+                            rates.length - 1,
+                            played.first() + Math.floorDiv(second, played.stepSeconds()))]);
     policy.forEach(scenario::policy);
     return scenario;
   }

@@ -163,10 +163,9 @@ public final class Report extends Tool {
     ExecutorService threads = Executors.newFixedThreadPool(workers());
     try {
       services.stream()
-          .map(
-              service ->
-                  CompletableFuture.runAsync(
-                      () -> keep(service.get(), progress, services.size()), threads))
+          .map(service ->
+              CompletableFuture.runAsync(
+                  () -> keep(service.get(), progress, services.size()), threads))
           .toList()
           .forEach(CompletableFuture::join);
     } finally {

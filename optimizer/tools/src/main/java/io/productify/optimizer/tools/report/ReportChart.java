@@ -42,10 +42,11 @@ record ReportChart(Chart chart, ZoneId zone) {
             .mapToObj(i -> "M%s 0h1V%sh-1z".formatted(i, HEIGHT))
             .collect(Collectors.joining());
     return """
-        <figure><figcaption>Replicas <i class="ran"></i>that ran <i class="planned"></i>as planned \
-        <i class="needed"></i>needed at the observed capacity%s</figcaption>\
-        <svg role="img" aria-label="Replicas that ran, and as planned">%s%s<svg viewBox="0 0 %s %s" preserveAspectRatio="none">\
-        <path class="lost" d="%s"/><path class="needed" d="%s"/><path class="ran" d="%s"/><path class="planned" d="%s"/></svg></svg></figure>"""
+    <figure><figcaption>Replicas <i class="ran"></i>that ran <i class="planned"></i>as planned \
+    <i class="needed"></i>needed at the observed capacity%s</figcaption>\
+    <svg role="img" aria-label="Replicas that ran, and as planned">%s%s<svg viewBox="0 0 %s %s" preserveAspectRatio="none">\
+    <path class="lost" d="%s"/><path class="needed" d="%s"/><path class="ran" d="%s"/><path class="planned" d="%s"/></svg></svg></figure>\
+    """
         .formatted(
             lost.isEmpty() ? "" : " <i class=\"lost\"></i>requests were lost",
             counts(top),
@@ -84,10 +85,9 @@ record ReportChart(Chart chart, ZoneId zone) {
 
   private static String counts(double top) {
     return IntStream.of(0, 50, 100)
-        .mapToObj(
-            y ->
-                "<line x2=\"100%%\" y1=\"%1$s%%\" y2=\"%1$s%%\"/><text x=\"-6\" y=\"%1$s%%\" dy=\"4\" text-anchor=\"end\">%2$s</text>"
-                    .formatted(y, ReportWords.whole(top * (100 - y) / 100)))
+        .mapToObj(y ->
+            "<line x2=\"100%%\" y1=\"%1$s%%\" y2=\"%1$s%%\"/><text x=\"-6\" y=\"%1$s%%\" dy=\"4\" text-anchor=\"end\">%2$s</text>"
+                .formatted(y, ReportWords.whole(top * (100 - y) / 100)))
         .collect(Collectors.joining());
   }
 
@@ -103,16 +103,15 @@ record ReportChart(Chart chart, ZoneId zone) {
             first,
             day -> day.toEpochSecond() < chart.startEpochSecond() + seconds,
             day -> day.plusDays(every))
-        .map(
-            day ->
-                "<line x1=\"%1$s%%\" x2=\"%1$s%%\" y2=\"100%%\"/><text x=\"%1$s%%\" y=\"100%%\" dy=\"16\">%2$s</text>"
-                    .formatted(
-                        TextTable.decimal(
-                            100.0
-                                * (double) (day.toEpochSecond() - chart.startEpochSecond())
-                                / (double) seconds,
-                            2),
-                        DAY.format(day)))
+        .map(day ->
+            "<line x1=\"%1$s%%\" x2=\"%1$s%%\" y2=\"100%%\"/><text x=\"%1$s%%\" y=\"100%%\" dy=\"16\">%2$s</text>"
+                .formatted(
+                    TextTable.decimal(
+                        100.0
+                            * (double) (day.toEpochSecond() - chart.startEpochSecond())
+                            / (double) seconds,
+                        2),
+                    DAY.format(day)))
         .collect(Collectors.joining());
   }
 }

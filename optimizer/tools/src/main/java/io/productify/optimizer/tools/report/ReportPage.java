@@ -63,16 +63,15 @@ record ReportPage(FleetReport report) {
             each(
                 columns,
                 column -> "<th>%s<br>%s</th>".formatted(text(column.title()), text(column.unit()))),
-            eachService(
-                (service, id) ->
-                    "<tr><td><a href=\"#%s\">%s</a></td><td>%s</td>%s%s</tr>"
-                        .formatted(
-                            id,
-                            text(service.name()),
-                            badge(service)
-                                + each(ReportWords.notes(service), note -> tag("small", note)),
-                            tag("td", ReportWords.counts(service)),
-                            each(columns, column -> tag("td", column.cell().apply(service))))));
+            eachService((service, id) ->
+                "<tr><td><a href=\"#%s\">%s</a></td><td>%s</td>%s%s</tr>"
+                    .formatted(
+                        id,
+                        text(service.name()),
+                        badge(service)
+                            + each(ReportWords.notes(service), note -> tag("small", note)),
+                        tag("td", ReportWords.counts(service)),
+                        each(columns, column -> tag("td", column.cell().apply(service))))));
   }
 
   private String notToScale() {

@@ -25,37 +25,30 @@ record ReportText(FleetReport report) {
             overview(words),
             lines(
                 report.services().stream()
-                    .flatMap(
-                        each ->
-                            ReportWords.notes(each).stream()
-                                .map(note -> each.name() + ": " + note))),
+                    .flatMap(each ->
+                        ReportWords.notes(each).stream().map(note -> each.name() + ": " + note))),
             lines(
                 report.apart(true).stream()
-                    .map(
-                        each ->
-                            "%s: %s: %s"
-                                .formatted(
-                                    each.name(),
-                                    each.verdict().label(),
-                                    ReportWords.whyNotToScale(each)))),
+                    .map(each ->
+                        "%s: %s: %s"
+                            .formatted(
+                                each.name(),
+                                each.verdict().label(),
+                                ReportWords.whyNotToScale(each)))),
             lines(
                 report.apart(false).stream()
-                    .flatMap(
-                        each ->
-                            ReportWords.advice(each)
-                                .map(text -> each.name() + ": " + text)
-                                .stream())),
+                    .flatMap(each ->
+                        ReportWords.advice(each).map(text -> each.name() + ": " + text).stream())),
             lines(words.countedInside()),
             lines(
                 report.apart(false).stream()
                     .filter(each -> !each.cause().isEmpty())
-                    .map(
-                        each ->
-                            "%s: %s: %s"
-                                .formatted(
-                                    each.unit() == LoadUnit.CORES ? each.name() : each.load(),
-                                    each.verdict().label(),
-                                    each.cause()))),
+                    .map(each ->
+                        "%s: %s: %s"
+                            .formatted(
+                                each.unit() == LoadUnit.CORES ? each.name() : each.load(),
+                                each.verdict().label(),
+                                each.cause()))),
             lines(words.headlines().stream().map(line -> line.figure() + " " + line.text())),
             lines(words.notices().stream()))
         .filter(part -> !part.isEmpty())
@@ -92,11 +85,10 @@ record ReportText(FleetReport report) {
     row.accept(List.of("service", "finding", "replicas"), ReportWords.Column::unit);
     report
         .apart(false)
-        .forEach(
-            each ->
-                row.accept(
-                    List.of(each.name(), ReportWords.finding(each), ReportWords.counts(each)),
-                    column -> column.cell().apply(each)));
+        .forEach(each ->
+            row.accept(
+                List.of(each.name(), ReportWords.finding(each), ReportWords.counts(each)),
+                column -> column.cell().apply(each)));
     return table + lines(words.legend().stream());
   }
 }

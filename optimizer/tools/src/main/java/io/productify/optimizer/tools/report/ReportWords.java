@@ -172,11 +172,9 @@ record ReportWords(FleetReport report) {
     columns.add(
         new Column("likely", "estimate", each -> saving(each, Planned::likelySavedHoursPerWeek)));
     currency()
-        .ifPresent(
-            name ->
-                columns.add(
-                    new Column(
-                        name, "a month", each -> saving(each, Planned::savedMoneyPerMonth))));
+        .ifPresent(name ->
+            columns.add(
+                new Column(name, "a month", each -> saving(each, Planned::savedMoneyPerMonth))));
     columns.add(
         new Column("good", "as it ran", each -> mark(each) + good(each.ran(Past::goodPercent))));
     columns.add(new Column("lacked", "capacity", each -> percent(lostPercent(each))));
@@ -243,11 +241,10 @@ record ReportWords(FleetReport report) {
   /** Returns a line for each service whose requests are counted inside its replicas. */
   Stream<String> countedInside() {
     return report.apart(false).stream()
-        .flatMap(
-            each ->
-                inside(each)
-                    .map(one -> "%s: %s. %s".formatted(each.name(), Sight.INSIDE, one.advice()))
-                    .stream());
+        .flatMap(each ->
+            inside(each)
+                .map(one -> "%s: %s. %s".formatted(each.name(), Sight.INSIDE, one.advice()))
+                .stream());
   }
 
   /** Returns what a limit would save, for a service that is counted in the sums. */
@@ -261,10 +258,9 @@ record ReportWords(FleetReport report) {
       return "no estimate, because " + planned.likelyWithheld();
     }
     return Optional.ofNullable(planned.estimate())
-        .map(
-            estimate ->
-                "%s replica-hours a week, estimated for replicas at up to %s"
-                    .formatted(down(planned.likelySavedHoursPerWeek()), estimate.limit()))
+        .map(estimate ->
+            "%s replica-hours a week, estimated for replicas at up to %s"
+                .formatted(down(planned.likelySavedHoursPerWeek()), estimate.limit()))
         .orElse("none beyond the proven one");
   }
 

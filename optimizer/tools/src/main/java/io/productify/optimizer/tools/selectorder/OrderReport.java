@@ -82,11 +82,10 @@ record OrderReport(String file, Trace trace, OrderTrial trial, List<OrderScore> 
         new ArrayList<>(List.of("  order", "k", "log L", "AIC ", "AICc ", "BIC "));
     List<Object> persistence = new ArrayList<>(List.of("  persistence", "", "", "", "", ""));
     mase(trial.persistenceError())
-        .forEach(
-            (horizon, error) -> {
-              heading.add("MASE " + horizon);
-              persistence.add(decimal(error, 2));
-            });
+        .forEach((horizon, error) -> {
+          heading.add("MASE " + horizon);
+          persistence.add(decimal(error, 2));
+        });
     heading.add("fit ms ");
     table.row(heading.toArray());
     scores.stream().limit(top).forEach(score -> table.row(cells(score).toArray()));

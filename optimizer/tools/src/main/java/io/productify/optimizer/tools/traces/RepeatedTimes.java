@@ -67,11 +67,10 @@ record RepeatedTimes(Samples samples, TraceOptions options) {
 
   private long repeats(Map<String, int[]> series) {
     return series.values().stream()
-        .mapToLong(
-            all ->
-                IntStream.range(1, all.length)
-                    .filter(i -> samples.second(all[i - 1]) == samples.second(all[i]))
-                    .count())
+        .mapToLong(all ->
+            IntStream.range(1, all.length)
+                .filter(i -> samples.second(all[i - 1]) == samples.second(all[i]))
+                .count())
         .sum();
   }
 

@@ -168,16 +168,15 @@ final class Samples {
         .forEach(n -> idsOf.computeIfAbsent(key.apply(n), k -> new ArrayList<>()).add(ids.get(n)));
     int[][] groupOf = new int[names.size()][];
     int[][] filledOf = new int[names.size()][];
-    idsOf.forEach(
-        (name, group) -> {
-          int[] indexes = new int[group.stream().mapToInt(id -> counts[id]).sum()];
-          int[] filled = {0};
-          for (int id : group) {
-            groupOf[id] = indexes;
-            filledOf[id] = filled;
-          }
-          members.put(name, indexes);
-        });
+    idsOf.forEach((name, group) -> {
+      int[] indexes = new int[group.stream().mapToInt(id -> counts[id]).sum()];
+      int[] filled = {0};
+      for (int id : group) {
+        groupOf[id] = indexes;
+        filledOf[id] = filled;
+      }
+      members.put(name, indexes);
+    });
     for (int i = 0; i < size; i++) {
       if (groupOf[series[i]] != null) {
         groupOf[series[i]][filledOf[series[i]][0]++] = i;

@@ -251,10 +251,9 @@ final class TableLayout {
   List<Integer> labels(List<Integer> values) {
     boolean oneValueARow = values.stream().allMatch(c -> VALUE_NAME.matcher(name(c)).matches());
     List<Integer> labels = new ArrayList<>(describing());
-    labels.removeIf(
-        column ->
-            values.contains(column)
-                || (!oneValueARow && isNumeric(column) && !has(column, LABEL_NAME)));
+    labels.removeIf(column ->
+        values.contains(column)
+            || (!oneValueARow && isNumeric(column) && !has(column, LABEL_NAME)));
     return labels;
   }
 

@@ -94,14 +94,12 @@ class RealQueuesTest {
     line("rabbitmq_queue_messages{queue=unacknowledged}", 0, 0);
     for (String copy : List.of("instance=a", "instance=b")) {
       Map.of("jetstream", "orders", "nats", "prefixed")
-          .forEach(
-              (prefix, name) -> {
-                String labels =
-                    "{%s,consumer_name=%s,is_consumer_leader=true}".formatted(copy, name);
-                line(prefix + "_consumer_delivered_consumer_seq" + labels, 1e6, 8);
-                line(prefix + "_consumer_num_ack_pending" + labels, 20, 0);
-                line(prefix + "_consumer_num_pending" + labels, 3980, 2);
-              });
+          .forEach((prefix, name) -> {
+            String labels = "{%s,consumer_name=%s,is_consumer_leader=true}".formatted(copy, name);
+            line(prefix + "_consumer_delivered_consumer_seq" + labels, 1e6, 8);
+            line(prefix + "_consumer_num_ack_pending" + labels, 20, 0);
+            line(prefix + "_consumer_num_pending" + labels, 3980, 2);
+          });
       for (int partition = 0; partition < 2; partition++) {
         partition("orders", partition + "," + copy, 4);
         partition("stuck", partition + "," + copy, 4 * partition);
@@ -118,25 +116,19 @@ class RealQueuesTest {
             0);
       }
       Map.of("one", 1, "two", 1, "three", 1, "idle", 0, "foreign", 9)
-          .forEach(
-              (host, tasks) ->
-                  line(
-                      "celery_worker_tasks_active{hostname=%s,%s}".formatted(host, copy),
-                      tasks,
-                      0));
+          .forEach((host, tasks) ->
+              line("celery_worker_tasks_active{hostname=%s,%s}".formatted(host, copy), tasks, 0));
     }
     // Worker c is at its first job, and d is idle.
     Map.of("a", 51, "b", 21, "c", 1, "d", 5)
-        .forEach(
-            (worker, jobs) ->
-                line(
-                    "sidekiq_job_latency_seconds_count{queue=videos,instance=" + worker + "}",
-                    jobs,
-                    0));
+        .forEach((worker, jobs) ->
+            line(
+                "sidekiq_job_latency_seconds_count{queue=videos,instance=" + worker + "}",
+                jobs,
+                0));
     Map.of("a", 50, "b", 20, "d", 5)
-        .forEach(
-            (worker, jobs) ->
-                line("sidekiq_jobs_executed_total{queue=videos,instance=" + worker + "}", jobs, 0));
+        .forEach((worker, jobs) ->
+            line("sidekiq_jobs_executed_total{queue=videos,instance=" + worker + "}", jobs, 0));
     line(
         "kafka_consumergroup_current_offset{consumergroup=orders,topic=retries,partition=0}",
         -1,
@@ -177,12 +169,11 @@ class RealQueuesTest {
     line("rabbitmq_queue_messages_acked_total{queue=events}", 1e5, 4);
     line("rabbitmq_queue_info{queue=events,queue_type=rabbit_stream_queue}", 1, 0);
     Map.of("prod", 3, "staging", 5)
-        .forEach(
-            (namespace, rate) -> {
-              String labels = "{queue=shared,vhost=/,namespace=%s}".formatted(namespace);
-              line("rabbitmq_queue_messages" + labels, 0, 0);
-              line("rabbitmq_queue_messages_acked_total" + labels, 1e6, rate);
-            });
+        .forEach((namespace, rate) -> {
+          String labels = "{queue=shared,vhost=/,namespace=%s}".formatted(namespace);
+          line("rabbitmq_queue_messages" + labels, 0, 0);
+          line("rabbitmq_queue_messages_acked_total" + labels, 1e6, rate);
+        });
   }
 
   /**

@@ -46,17 +46,14 @@ class FlightRecorderTest {
   void anIncidentTakesThePlaceOfACalmApplication() {
     FlightRecorder recorder = new FlightRecorder(Set.of(), rows::add);
     run.installation()
-        .record(
-            (stages, context) -> {
-              if (!recorder.records(other(1))) {
-                IntStream.range(0, FlightRecorder.MAX_APPLICATIONS)
-                    .forEach(
-                        n ->
-                            assertThat(recorder.plan(stages, askedBy(other(n), context)))
-                                .isNotNull());
-              }
-              return recorder.plan(stages, context);
-            });
+        .record((stages, context) -> {
+          if (!recorder.records(other(1))) {
+            IntStream.range(0, FlightRecorder.MAX_APPLICATIONS)
+                .forEach(
+                    n -> assertThat(recorder.plan(stages, askedBy(other(n), context))).isNotNull());
+          }
+          return recorder.plan(stages, context);
+        });
 
     ScalingTarget shop = run.play("2m").lastDecision().request().target();
     assertThat(recorder.records(shop)).isFalse();

@@ -79,15 +79,13 @@ public record RecordedRun(Database store, Timeline timeline) {
     try (LogWriter log = writer(store)) {
       Recorder recorder = new FlightRecorder(Set.of(), log::offer);
       run.installation()
-          .record(
-              (stages, context) ->
-                  recorder
-                      .plan(stages, context)
-                      .thenApply(
-                          decision -> {
-                            log.add(DecisionSummary.of(decision));
-                            return decision;
-                          }));
+          .record((stages, context) ->
+              recorder
+                  .plan(stages, context)
+                  .thenApply(decision -> {
+                    log.add(DecisionSummary.of(decision));
+                    return decision;
+                  }));
       return new RecordedRun(store, run.play(length));
     }
   }

@@ -200,12 +200,11 @@ class RecordingTest {
                 "is damaged in line 2",
                     ofChanged(folder, text -> text.replace("REQUESTS", "MILES")),
                 "cannot be read", run("decisions", "replay", folder.resolve("none.gz"))))
-        .allSatisfy(
-            (cause, outcome) -> {
-              assertThat(outcome.err()).contains(cause).hasLineCount(1);
-              assertThat(outcome.out()).isEmpty();
-              assertThat(outcome.code()).isEqualTo(1);
-            });
+        .allSatisfy((cause, outcome) -> {
+          assertThat(outcome.err()).contains(cause).hasLineCount(1);
+          assertThat(outcome.out()).isEmpty();
+          assertThat(outcome.code()).isEqualTo(1);
+        });
   }
 
   /**

@@ -42,14 +42,13 @@ class NomadDiagnosisTest {
             .collect(Collectors.joining(",", "[", "]")));
     Stream.of(names)
         .filter(name -> !name.startsWith("lost"))
-        .forEach(
-            name ->
-                answers.put(
-                    "/v1/scaling/policy/" + name + "?namespace=prod",
-                    ("{'Enabled': true, "
-                            + target
-                            + ", 'Policy': {'check': [{'load': [{'strategy': [{'any': [{'load': 'http:%1$s'}]}]}]}]}}")
-                        .formatted(name)));
+        .forEach(name ->
+            answers.put(
+                "/v1/scaling/policy/" + name + "?namespace=prod",
+                ("{'Enabled': true, "
+                        + target
+                        + ", 'Policy': {'check': [{'load': [{'strategy': [{'any': [{'load': 'http:%1$s'}]}]}]}]}}")
+                    .formatted(name)));
   }
 
   private List<String> findings(String... scrapedNamespaces) throws IOException {

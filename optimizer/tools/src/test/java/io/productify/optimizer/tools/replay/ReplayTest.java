@@ -54,11 +54,10 @@ class ReplayTest {
     double least = report.inHindsight().orElseThrow().ledger().cost();
     assertThat(report.rows()).hasSize(EVERYBODY.size());
     assertThat(report.rows())
-        .allSatisfy(
-            row -> {
-              assertThat(row.ledger().cost()).isGreaterThanOrEqualTo(least - 1e-9);
-              assertThat(report.relativeCost(row)).isGreaterThanOrEqualTo(1 - 1e-12);
-            });
+        .allSatisfy(row -> {
+          assertThat(row.ledger().cost()).isGreaterThanOrEqualTo(least - 1e-9);
+          assertThat(report.relativeCost(row)).isGreaterThanOrEqualTo(1 - 1e-12);
+        });
   }
 
   @ParameterizedTest(name = "carried {0}")
@@ -264,10 +263,9 @@ class ReplayTest {
       assertThat(report.rules())
           .filteredOn(rule -> rule.name().equals(name))
           .singleElement()
-          .satisfies(
-              rule ->
-                  assertThat(rule.ledger().replicas())
-                      .isEqualTo(report.rows().get(0).ledger().replicas()));
+          .satisfies(rule ->
+              assertThat(rule.ledger().replicas())
+                  .isEqualTo(report.rows().get(0).ledger().replicas()));
     }
   }
 
@@ -307,23 +305,21 @@ class ReplayTest {
 
   @Test
   void refusesEnginesThatPlanDifferentlyFar() {
-    assertThatThrownBy(
-            () ->
-                Replays.run(
-                    PlayedTraces.wavy(1, 100, 1),
-                    AT_ONCE,
-                    List.of(Replays.engine("exact", 10), Replays.engine("hold", 600))))
+    assertThatThrownBy(() ->
+            Replays.run(
+                PlayedTraces.wavy(1, 100, 1),
+                AT_ONCE,
+                List.of(Replays.engine("exact", 10), Replays.engine("hold", 600))))
         .hasMessage("the engines of a replay must have one cache_size");
   }
 
   @Test
   void refusesLooksThatDoNotFitTheSteps() {
-    assertThatThrownBy(
-            () ->
-                Replays.run(
-                    PlayedTraces.wavy(1, 100, 1),
-                    Replays.setup(70, 0),
-                    List.of(Replays.engine("exact", 10))))
+    assertThatThrownBy(() ->
+            Replays.run(
+                PlayedTraces.wavy(1, 100, 1),
+                Replays.setup(70, 0),
+                List.of(Replays.engine("exact", 10))))
         .hasMessage(
             "the evaluation interval must be a part or a multiple of the step of 300 s, was 70 s");
   }
@@ -340,13 +336,12 @@ class ReplayTest {
 
     assertThat(report.rules())
         .hasSize(36)
-        .allSatisfy(
-            rule ->
-                assertThat(rule.ledger().replicas())
-                    .containsExactly(
-                        Arrays.stream(comparison.play(NamedSettings.parse(rule.name())).replicas())
-                            .skip(1)
-                            .mapToInt(count -> (int) count)
-                            .toArray()));
+        .allSatisfy(rule ->
+            assertThat(rule.ledger().replicas())
+                .containsExactly(
+                    Arrays.stream(comparison.play(NamedSettings.parse(rule.name())).replicas())
+                        .skip(1)
+                        .mapToInt(count -> (int) count)
+                        .toArray()));
   }
 }

@@ -204,16 +204,15 @@ class RealMessyFleetTest {
 
   private void spring(Service service, String labels) {
     Map.<Integer, IntToDoubleFunction>of(200, at -> 1 - service.failed(at), 500, service::failed)
-        .forEach(
-            (status, share) -> {
-              IntToDoubleFunction rate =
-                  minute -> service.served(minute) / service.pods * share.applyAsDouble(minute);
-              String name = "http_server_requests_seconds_%s{%s,status=%d}";
-              counter(name.formatted("count", labels, status), rate);
-              counter(
-                  name.formatted("sum", labels, status),
-                  minute -> rate.applyAsDouble(minute) * service.responseSeconds(minute));
-            });
+        .forEach((status, share) -> {
+          IntToDoubleFunction rate =
+              minute -> service.served(minute) / service.pods * share.applyAsDouble(minute);
+          String name = "http_server_requests_seconds_%s{%s,status=%d}";
+          counter(name.formatted("count", labels, status), rate);
+          counter(
+              name.formatted("sum", labels, status),
+              minute -> rate.applyAsDouble(minute) * service.responseSeconds(minute));
+        });
     if (service.is(Trait.EXPORTS_POOL)) {
       gauge("tomcat_threads_config_max_threads{%s}".formatted(labels), any -> service.workers);
     }
@@ -453,10 +452,9 @@ class RealMessyFleetTest {
             "on each node",
             "shop_db",
             "name of a database")
-        .forEach(
-            (name, why) -> {
-              assertThat(rows.path(name).path("cause").asText()).as(name).contains(why);
-              assertThat(rows.path(name).hasNonNull("planned")).as(name).isFalse();
-            });
+        .forEach((name, why) -> {
+          assertThat(rows.path(name).path("cause").asText()).as(name).contains(why);
+          assertThat(rows.path(name).hasNonNull("planned")).as(name).isFalse();
+        });
   }
 }

@@ -120,30 +120,25 @@ class RealReportTest {
           "kube_horizontalpodautoscaler_spec_min_replicas{" + copy + "horizontalpodautoscaler=h}",
           4);
       Map.of("shop", 1, "shop-admin", 9)
-          .forEach(
-              (owner, size) -> {
-                String pod =
-                    copy
-                        + (copy.contains("exported") ? "exported_pod=" : "pod=")
-                        + owner
-                        + "-6d4b-x";
-                today(
-                    "kube_pod_owner{%s,owner_kind=ReplicaSet,owner_name=%s-6d4b}"
-                        .formatted(pod, owner),
-                    1);
-                today("kube_pod_created{" + pod + "}", 1000);
-                today("kube_pod_status_ready_time{" + pod + "}", 1000 + 45 * size);
-                for (String container : List.of("app", "sidecar")) {
-                  today(
-                      "kube_pod_container_resource_requests{%s,container=%s,resource=cpu}"
-                          .formatted(pod, container),
-                      0.25 * size);
-                  today(
-                      "kube_pod_container_resource_requests{%s,container=%s,resource=memory}"
-                          .formatted(pod, container),
-                      1 << 30);
-                }
-              });
+          .forEach((owner, size) -> {
+            String pod =
+                copy + (copy.contains("exported") ? "exported_pod=" : "pod=") + owner + "-6d4b-x";
+            today(
+                "kube_pod_owner{%s,owner_kind=ReplicaSet,owner_name=%s-6d4b}".formatted(pod, owner),
+                1);
+            today("kube_pod_created{" + pod + "}", 1000);
+            today("kube_pod_status_ready_time{" + pod + "}", 1000 + 45 * size);
+            for (String container : List.of("app", "sidecar")) {
+              today(
+                  "kube_pod_container_resource_requests{%s,container=%s,resource=cpu}"
+                      .formatted(pod, container),
+                  0.25 * size);
+              today(
+                  "kube_pod_container_resource_requests{%s,container=%s,resource=memory}"
+                      .formatted(pod, container),
+                  1 << 30);
+            }
+          });
     }
   }
 
@@ -221,12 +216,12 @@ class RealReportTest {
       quoteCharacter = '"',
       textBlock =
           """
-      prod/shop       | 10 | 20 | deployment/prod/shop, by its namespace and name, without -80
-      prod/cart       | 6  | 10 | deployment/prod/cart, by its name
-      staging/cart    | 4  | 2  | deployment/staging/cart, by its name
-      default/api/web | 3  | 10 | nomad/default/api/web, by its name
-      stack_blog      | 3  | 10 | swarm/stack_blog, by its name in the stack
-      """)
+          prod/shop       | 10 | 20 | deployment/prod/shop, by its namespace and name, without -80
+          prod/cart       | 6  | 10 | deployment/prod/cart, by its name
+          staging/cart    | 4  | 2  | deployment/staging/cart, by its name
+          default/api/web | 3  | 10 | nomad/default/api/web, by its name
+          stack_blog      | 3  | 10 | swarm/stack_blog, by its name in the stack
+          """)
   void eachReplicaCountsOnceAndProvesItsShareOfThePeak(
       String name, int replicas, double proven, String match) throws IOException {
     assertThat(all.code()).as("%s", all).isZero();

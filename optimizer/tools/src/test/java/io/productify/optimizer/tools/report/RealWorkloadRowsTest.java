@@ -104,13 +104,12 @@ class RealWorkloadRowsTest {
           .as("%s", report)
           .allMatch(row -> row.at("/planned/likely_saved_hours_per_week").asDouble() == 2 * 168)
           .allMatch(row -> Math.abs(row.at("/use/cpu_percent").asDouble() - 10) < 0.5)
-          .extracting(
-              row ->
-                  row.path("name").asText()
-                      + " "
-                      + row.path("load").asText()
-                      + " "
-                      + row.path("matched").asText())
+          .extracting(row ->
+              row.path("name").asText()
+                  + " "
+                  + row.path("load").asText()
+                  + " "
+                  + row.path("matched").asText())
           .containsExactlyInAnyOrder(
               "prod/api prod/http:store by the owner of its pods",
               "prod/worker rabbitmq:orders by its CPU, which follows this load",

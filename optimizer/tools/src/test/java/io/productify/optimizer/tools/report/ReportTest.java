@@ -29,19 +29,19 @@ class ReportTest {
       delimiter = '|',
       textBlock =
           """
-      --from 1d                         | --from must be 3 to 42 days
-      --from 2001-01-01                 | --from must be 3 to 42 days
-      --to 2999-01-01                   | --to must not be in the future
-      --service-level NaN               | --service-level must be 50 to 99.999
-      --min 1000000                     | --min must be 1 to 10000
-      --core-price 0.03                 | give both --core-price and --memory-price
-      --core-price=-1 --memory-price 0  | --core-price must be 0 to
-      --queries-per-second 0            | --queries-per-second must be 0.01 to 1000
-      --match shop                      | --match must be LOAD=WORKLOAD
-      --match a=1 --match a=2           | repeats a
-      --prometheus nowhere              | --prometheus must be http://
-      --invented 3 --from 5d            | leave out --prometheus, --from and --to
-      """)
+          --from 1d                         | --from must be 3 to 42 days
+          --from 2001-01-01                 | --from must be 3 to 42 days
+          --to 2999-01-01                   | --to must not be in the future
+          --service-level NaN               | --service-level must be 50 to 99.999
+          --min 1000000                     | --min must be 1 to 10000
+          --core-price 0.03                 | give both --core-price and --memory-price
+          --core-price=-1 --memory-price 0  | --core-price must be 0 to
+          --queries-per-second 0            | --queries-per-second must be 0.01 to 1000
+          --match shop                      | --match must be LOAD=WORKLOAD
+          --match a=1 --match a=2           | repeats a
+          --prometheus nowhere              | --prometheus must be http://
+          --invented 3 --from 5d            | leave out --prometheus, --from and --to
+          """)
   void aWrongOptionIsNamed(String options, String message) {
     Outcome outcome = report(options);
     assertThat(outcome.code()).isEqualTo(2);

@@ -62,9 +62,8 @@ class ExportsTest {
       double[] rates =
           random
               .doubles(20 + random.nextInt(40))
-              .map(
-                  draw ->
-                      draw < 0.05 ? Double.NaN : Math.rint(random.nextDouble() * scale * 100) / 100)
+              .map(draw ->
+                  draw < 0.05 ? Double.NaN : Math.rint(random.nextDouble() * scale * 100) / 100)
               .toArray();
       int step = new int[] {1, 15, 60, 300, 3600}[random.nextInt(5)];
       long start = START + 86_400L * (13 + random.nextInt(12)) + random.nextInt(86_400);

@@ -48,10 +48,9 @@ record ConfigFiles(Path directory) {
   /** Tells whether a source is the library's reading of a file that was read again. */
   static boolean isReplaced(ConfigSource source, Config config) {
     return StreamSupport.stream(config.getConfigSources().spliterator(), false)
-        .anyMatch(
-            other ->
-                other.getOrdinal() == source.getOrdinal() + 1
-                    && Set.of(PROPERTIES_ORDINAL, VARIABLES_ORDINAL).contains(other.getOrdinal()));
+        .anyMatch(other ->
+            other.getOrdinal() == source.getOrdinal() + 1
+                && Set.of(PROPERTIES_ORDINAL, VARIABLES_ORDINAL).contains(other.getOrdinal()));
   }
 
   /**

@@ -48,13 +48,12 @@ final class TypedValues implements ConfigSourceInterceptor {
     boolean onlyReferences = REFERENCE.matcher(secret).replaceAll("").isBlank();
     return REFERENCE
         .matcher(secret)
-        .replaceAll(
-            reference ->
-                Matcher.quoteReplacement(
-                    Optional.ofNullable(literal(context, reference.group(1)))
-                        .map(ConfigValue::getValue)
-                        .or(() -> Optional.ofNullable(reference.group(2)))
-                        .orElse(onlyReferences ? "" : reference.group())));
+        .replaceAll(reference ->
+            Matcher.quoteReplacement(
+                Optional.ofNullable(literal(context, reference.group(1)))
+                    .map(ConfigValue::getValue)
+                    .or(() -> Optional.ofNullable(reference.group(2)))
+                    .orElse(onlyReferences ? "" : reference.group())));
   }
 
   private static String typed(String key, String text) {

@@ -67,9 +67,8 @@ final class UnknownKeys {
     }
     return Optional.of(key)
         .filter(UnknownKeys::isMeantForUs)
-        .map(
-            name ->
-                retired(name).orElse(name + " is unknown and has no effect" + hint(nearest(name))));
+        .map(name ->
+            retired(name).orElse(name + " is unknown and has no effect" + hint(nearest(name))));
   }
 
   private static boolean isMeantForUs(String name) {

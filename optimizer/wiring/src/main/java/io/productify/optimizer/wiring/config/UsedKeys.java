@@ -41,10 +41,9 @@ public final class UsedKeys {
   public static List<String> unused(Set<String> variables) {
     return variables.stream()
         .filter(ConfigKeys::isVariable)
-        .filter(
-            name ->
-                USED.stream()
-                    .noneMatch(used -> (ConfigKeys.variable(name) + "_").startsWith(used + "_")))
+        .filter(name ->
+            USED.stream()
+                .noneMatch(used -> (ConfigKeys.variable(name) + "_").startsWith(used + "_")))
         .sorted()
         .toList();
   }

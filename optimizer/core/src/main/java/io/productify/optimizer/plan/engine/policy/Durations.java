@@ -47,10 +47,8 @@ public final class Durations {
   /** Returns a duration as a number of units: {@code 90s} is 1.5 minutes. */
   public static Optional<BigDecimal> parse(String typed, ChronoUnit unit) {
     return parse(typed)
-        .map(
-            length ->
-                BigDecimal.valueOf(length.toMillis())
-                    .divide(millisOf(unit), MathContext.DECIMAL64));
+        .map(length ->
+            BigDecimal.valueOf(length.toMillis()).divide(millisOf(unit), MathContext.DECIMAL64));
   }
 
   /** Returns the name of a unit for a message: {@code seconds}. */

@@ -60,16 +60,15 @@ public record PolicyCatalog(
             .map(String::valueOf)
             .or(() -> assigned(target));
     putLegal("defaults", defaults, policy, warnings);
-    template.ifPresent(
-        name -> {
-          if (templates.containsKey(name)) {
-            putLegal("template " + name, templates.get(name), policy, warnings);
-          } else {
-            warnings.accept(
-                "%s names a template that is not in the policy file; the defaults apply"
-                    .formatted(target.app()));
-          }
-        });
+    template.ifPresent(name -> {
+      if (templates.containsKey(name)) {
+        putLegal("template " + name, templates.get(name), policy, warnings);
+      } else {
+        warnings.accept(
+            "%s names a template that is not in the policy file; the defaults apply"
+                .formatted(target.app()));
+      }
+    });
     putLegal("request of " + target.app(), overrides, policy, warnings);
     narrow(policy, limits);
     return policy;
@@ -85,11 +84,10 @@ public record PolicyCatalog(
             .orElse(Map.of());
     Map<String, Object> legal = new HashMap<>();
     Stream.concat(defaults.entrySet().stream(), template.entrySet().stream())
-        .filter(
-            each ->
-                PolicyField.of(each.getKey())
-                    .flatMap(field -> field.parse(each.getValue()))
-                    .isPresent())
+        .filter(each ->
+            PolicyField.of(each.getKey())
+                .flatMap(field -> field.parse(each.getValue()))
+                .isPresent())
         .forEach(each -> legal.put(each.getKey(), each.getValue()));
     return new PolicyCatalog(legal, Map.of(), Map.of());
   }
@@ -100,14 +98,13 @@ public record PolicyCatalog(
     putLegal("defaults", defaults, new HashMap<>(), mistakes::add);
     templates.forEach(
         (name, values) -> putLegal("template " + name, values, new HashMap<>(), mistakes::add));
-    applications.forEach(
-        (app, template) -> {
-          if (!templates.containsKey(template)) {
-            mistakes.add(
-                "application %s: there is no template %s%s"
-                    .formatted(app, template, NearestName.hint(template, templates.keySet())));
-          }
-        });
+    applications.forEach((app, template) -> {
+      if (!templates.containsKey(template)) {
+        mistakes.add(
+            "application %s: there is no template %s%s"
+                .formatted(app, template, NearestName.hint(template, templates.keySet())));
+      }
+    });
     return mistakes.stream().sorted().toList();
   }
 
@@ -123,28 +120,26 @@ public record PolicyCatalog(
       Map<String, Object> values,
       Map<PolicyField, Object> policy,
       Consumer<String> warnings) {
-    values.forEach(
-        (key, value) -> {
-          Optional<PolicyField> field = PolicyField.of(key);
-          Optional<Object> legal = field.flatMap(known -> known.parse(value));
-          if (field.isEmpty()) {
-            warnings.accept(
-                "%s: there is no field %s%s"
-                    .formatted(source, key, NearestName.hint(key, PolicyField.keys())));
-          } else if (legal.isEmpty()) {
-            // The value may be of any length, so the message does not repeat it.
-            warnings.accept(
-                "%s: %s must be %s; the value is ignored"
-                    .formatted(source, key, field.get().legal()));
-          } else {
-            policy.put(field.get(), legal.get());
-            if (field.get().looksLikeFraction(legal.get())) {
-              warnings.accept(
-                  "%s: %s is in percent, so %s is less than 1 %%; for 70 %% write 70"
-                      .formatted(source, key, legal.get()));
-            }
-          }
-        });
+    values.forEach((key, value) -> {
+      Optional<PolicyField> field = PolicyField.of(key);
+      Optional<Object> legal = field.flatMap(known -> known.parse(value));
+      if (field.isEmpty()) {
+        warnings.accept(
+            "%s: there is no field %s%s"
+                .formatted(source, key, NearestName.hint(key, PolicyField.keys())));
+      } else if (legal.isEmpty()) {
+        // The value may be of any length, so the message does not repeat it.
+        warnings.accept(
+            "%s: %s must be %s; the value is ignored".formatted(source, key, field.get().legal()));
+      } else {
+        policy.put(field.get(), legal.get());
+        if (field.get().looksLikeFraction(legal.get())) {
+          warnings.accept(
+              "%s: %s is in percent, so %s is less than 1 %%; for 70 %% write 70"
+                  .formatted(source, key, legal.get()));
+        }
+      }
+    });
   }
 
   private static void narrow(Map<PolicyField, Object> policy, Limits limits) {

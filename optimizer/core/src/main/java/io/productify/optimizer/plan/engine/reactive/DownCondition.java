@@ -14,91 +14,76 @@ import java.util.function.BiFunction;
 /** Conditions for a scale-down. All must hold, and a condition with a missing signal does not. */
 enum DownCondition {
   /** It comes first, because these replicas give no signal. */
-  NOTHING_WARMS_UP(
-      (signals, policy) ->
-          signals.warm() < signals.running()
-              ? Optional.of(
-                  unmet(
-                      "%d of %d replicas warm up"
-                          .formatted(signals.running() - signals.warm(), signals.running())))
-              : Optional.empty()),
-  AVERAGE_CPU_LOW(
-      (signals, policy) ->
-          below(signals, Signal.AVERAGE_CPU, policy.threshold(PolicyField.SCALE_DOWN_CPU))),
+  NOTHING_WARMS_UP((signals, policy) ->
+      signals.warm() < signals.running()
+          ? Optional.of(
+              unmet(
+                  "%d of %d replicas warm up"
+                      .formatted(signals.running() - signals.warm(), signals.running())))
+          : Optional.empty()),
+  AVERAGE_CPU_LOW((signals, policy) ->
+      below(signals, Signal.AVERAGE_CPU, policy.threshold(PolicyField.SCALE_DOWN_CPU))),
   /** The mean can hide one busy replica. */
-  NO_REPLICA_HOT(
-      (signals, policy) ->
-          below(signals, Signal.MAX_CPU, policy.threshold(PolicyField.SCALE_UP_CPU_MAX))),
+  NO_REPLICA_HOT((signals, policy) ->
+      below(signals, Signal.MAX_CPU, policy.threshold(PolicyField.SCALE_UP_CPU_MAX))),
   /** A replica without measurements may be the busy one. */
-  EVERY_REPLICA_MEASURED(
-      (signals, policy) -> {
-        OptionalDouble measured = signals.of(Signal.MEASURED);
-        if (measured.isEmpty()) {
-          return Optional.of(missing(Signal.MEASURED));
-        }
-        return measured.getAsDouble() < signals.running()
-            ? Optional.of(
-                blocked(
-                    "only %.0f of %d replicas are measured"
-                        .formatted(measured.getAsDouble(), signals.running())))
-            : Optional.empty();
-      }),
-  AVERAGE_MEMORY_LOW(
-      (signals, policy) ->
-          signals.memoryIsFixed()
-              ? Optional.empty()
-              : below(
-                  signals, policy.averageMemory(), policy.threshold(PolicyField.SCALE_DOWN_MEM))),
+  EVERY_REPLICA_MEASURED((signals, policy) -> {
+    OptionalDouble measured = signals.of(Signal.MEASURED);
+    if (measured.isEmpty()) {
+      return Optional.of(missing(Signal.MEASURED));
+    }
+    return measured.getAsDouble() < signals.running()
+        ? Optional.of(
+            blocked(
+                "only %.0f of %d replicas are measured"
+                    .formatted(measured.getAsDouble(), signals.running())))
+        : Optional.empty();
+  }),
+  AVERAGE_MEMORY_LOW((signals, policy) ->
+      signals.memoryIsFixed()
+          ? Optional.empty()
+          : below(signals, policy.averageMemory(), policy.threshold(PolicyField.SCALE_DOWN_MEM))),
   /** Only if a threshold for connections is set, for scaling up or down. */
-  CONNECTIONS_FEW(
-      (signals, policy) -> {
-        OptionalDouble down = policy.optional(PolicyField.SCALE_DOWN_CONNECTIONS);
-        OptionalDouble up = policy.optional(PolicyField.SCALE_UP_CONNECTIONS);
-        return below(signals, Signal.CONNECTIONS, down.isPresent() ? down : up);
-      }),
+  CONNECTIONS_FEW((signals, policy) -> {
+    OptionalDouble down = policy.optional(PolicyField.SCALE_DOWN_CONNECTIONS);
+    OptionalDouble up = policy.optional(PolicyField.SCALE_UP_CONNECTIONS);
+    return below(signals, Signal.CONNECTIONS, down.isPresent() ? down : up);
+  }),
   /** Only with traffic: without requests there is no response time. */
-  RESPONSES_FAST(
-      (signals, policy) ->
-          traffic(signals)
-              ? below(
-                  signals, Signal.RESPONSE_MS, policy.threshold(PolicyField.SCALE_DOWN_RESPONSE_MS))
-              : Optional.empty()),
+  RESPONSES_FAST((signals, policy) ->
+      traffic(signals)
+          ? below(signals, Signal.RESPONSE_MS, policy.threshold(PolicyField.SCALE_DOWN_RESPONSE_MS))
+          : Optional.empty()),
   /** Only if the request rate can scale up: then it must be known and below that threshold. */
-  REQUEST_RATE_LOW(
-      (signals, policy) ->
-          below(signals, Signal.REQUEST_RATE, policy.optional(PolicyField.SCALE_UP_REQUEST_RATE))),
-  ABOVE_THE_LOWEST(
-      (signals, policy) ->
-          signals.running() > policy.min()
-              ? Optional.empty()
-              : Optional.of(unmet("at the lowest count of " + policy.min()))),
-  NOTHING_PENDING(
-      (signals, policy) ->
-          signals.pending() == 0 && !signals.exceeds(Signal.QUEUED, 0)
-              ? Optional.empty()
-              : Optional.of(unmet("replicas are still starting"))),
+  REQUEST_RATE_LOW((signals, policy) ->
+      below(signals, Signal.REQUEST_RATE, policy.optional(PolicyField.SCALE_UP_REQUEST_RATE))),
+  ABOVE_THE_LOWEST((signals, policy) ->
+      signals.running() > policy.min()
+          ? Optional.empty()
+          : Optional.of(unmet("at the lowest count of " + policy.min()))),
+  NOTHING_PENDING((signals, policy) ->
+      signals.pending() == 0 && !signals.exceeds(Signal.QUEUED, 0)
+          ? Optional.empty()
+          : Optional.of(unmet("replicas are still starting"))),
   /** A signal that was lost may be high now. */
-  NOTHING_LOST(
-      (signals, policy) ->
-          signals.lost().stream()
-              .filter(lost -> policy.uses(lost) || signals.of(lost).isPresent())
-              .sorted()
-              .findFirst()
-              .map(
-                  lost ->
-                      signals.of(lost).isPresent()
-                          ? blocked(lost.label() + " is known only partly")
-                          : missing(lost))),
-  NOTHING_FAILED(
-      (signals, policy) -> {
-        OptionalDouble failed = signals.of(Signal.FAILED);
-        if (failed.isEmpty()) {
-          return Optional.of(missing(Signal.FAILED));
-        }
-        return failed.getAsDouble() > 0
-            ? Optional.of(unmet("allocations failed recently"))
-            : Optional.empty();
-      });
+  NOTHING_LOST((signals, policy) ->
+      signals.lost().stream()
+          .filter(lost -> policy.uses(lost) || signals.of(lost).isPresent())
+          .sorted()
+          .findFirst()
+          .map(lost ->
+              signals.of(lost).isPresent()
+                  ? blocked(lost.label() + " is known only partly")
+                  : missing(lost))),
+  NOTHING_FAILED((signals, policy) -> {
+    OptionalDouble failed = signals.of(Signal.FAILED);
+    if (failed.isEmpty()) {
+      return Optional.of(missing(Signal.FAILED));
+    }
+    return failed.getAsDouble() > 0
+        ? Optional.of(unmet("allocations failed recently"))
+        : Optional.empty();
+  });
 
   /** Conditions that only a scale-down for low load needs. Every scale-down needs the others. */
   private static final Set<DownCondition> IDLE =
@@ -113,13 +98,12 @@ enum DownCondition {
   /** Tells whether no replica may be removed, even if another engine plans it. */
   static boolean forbidsRemoval(Signals signals, ReactivePolicy policy) {
     return Arrays.stream(values())
-        .anyMatch(
-            condition ->
-                condition
-                    .check
-                    .apply(signals, policy)
-                    .filter(unmet -> unmet.blockedBy().isPresent() || !IDLE.contains(condition))
-                    .isPresent());
+        .anyMatch(condition ->
+            condition
+                .check
+                .apply(signals, policy)
+                .filter(unmet -> unmet.blockedBy().isPresent() || !IDLE.contains(condition))
+                .isPresent());
   }
 
   /**

@@ -50,12 +50,11 @@ final class Emergency {
     Map<Trigger, TriggerReadings> trials = ruleInput.timers().trials();
     Set<Trigger> over = EnumSet.allOf(Trigger.class);
     over.removeIf(trigger -> !exceeds(trigger, signals, ruleInput.policy()));
-    trials.forEach(
-        (trigger, readings) -> {
-          if (readings.emergency() || readings.trial().isIneffective()) {
-            over.remove(trigger);
-          }
-        });
+    trials.forEach((trigger, readings) -> {
+      if (readings.emergency() || readings.trial().isIneffective()) {
+        over.remove(trigger);
+      }
+    });
     if (over.isEmpty() || isUnderWay(ruleInput)) {
       return Optional.empty();
     }

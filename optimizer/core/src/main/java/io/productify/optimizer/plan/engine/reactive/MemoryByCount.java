@@ -47,16 +47,14 @@ public record MemoryByCount(Optional<Reading> before, Optional<Reading> newest) 
   boolean isFixed(Signals signals, ReactivePolicy policy) {
     double threshold = policy.threshold(PolicyField.SCALE_UP_MEM_AVG);
     return reading(signals, policy)
-        .flatMap(
-            now ->
-                atAnotherCount(now)
-                    .filter(
-                        other -> {
-                          double shared = other.percent * other.replicas / now.replicas;
-                          return Math.max(now.percent, other.percent) <= threshold
-                              && 2 * Math.abs(now.percent - other.percent)
-                                  < Math.abs(shared - other.percent);
-                        }))
+        .flatMap(now ->
+            atAnotherCount(now)
+                .filter(other -> {
+                  double shared = other.percent * other.replicas / now.replicas;
+                  return Math.max(now.percent, other.percent) <= threshold
+                      && 2 * Math.abs(now.percent - other.percent)
+                          < Math.abs(shared - other.percent);
+                }))
         .isPresent();
   }
 

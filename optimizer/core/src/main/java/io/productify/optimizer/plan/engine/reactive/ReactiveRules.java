@@ -44,10 +44,8 @@ public final class ReactiveRules {
   /** Tells whether a trigger that may help asks for replicas, so that the load counts as high. */
   static boolean upConditionsMet(Signals signals, ReactivePolicy policy, Timers timers) {
     return Arrays.stream(Trigger.values())
-        .anyMatch(
-            trigger ->
-                timers.ineffective(trigger).isEmpty()
-                    && trigger.overage(signals, policy).isPresent());
+        .anyMatch(trigger ->
+            timers.ineffective(trigger).isEmpty() && trigger.overage(signals, policy).isPresent());
   }
 
   /** Tells whether every condition for a scale-down holds, so that the load counts as low. */

@@ -125,11 +125,9 @@ public record ReactiveState(
     lost.addAll(seen.samples().lostOf(since.samples(), start));
     Signals signals = new Signals(seen.running(), seen.pending(), values, lost);
     return queuedSince(signals, seen.now())
-        .map(
-            begin ->
-                signals.with(
-                    Signal.QUEUED_SECONDS,
-                    Math.max(0, seconds(Duration.between(begin, seen.now())))))
+        .map(begin ->
+            signals.with(
+                Signal.QUEUED_SECONDS, Math.max(0, seconds(Duration.between(begin, seen.now())))))
         .orElse(signals);
   }
 
@@ -157,11 +155,10 @@ public record ReactiveState(
   public ReactiveState after(Seen seen, ReactivePolicy policy) {
     Signals signals = signals(seen);
     Map<Trigger, TriggerReadings> open = new EnumMap<>(Trigger.class);
-    trials.forEach(
-        (trigger, readings) ->
-            readings
-                .after(trigger, signals, policy, seen.now())
-                .ifPresent(next -> open.put(trigger, next)));
+    trials.forEach((trigger, readings) ->
+        readings
+            .after(trigger, signals, policy, seen.now())
+            .ifPresent(next -> open.put(trigger, next)));
     boolean heldBack = wasHeldBack(signals.total());
     return new ReactiveState(
             heldBack ? Optional.empty() : acted,
@@ -178,11 +175,10 @@ public record ReactiveState(
    */
   private boolean wasHeldBack(int total) {
     return acted
-        .filter(
-            last ->
-                last.to() < last.from()
-                    && last.from() == total
-                    && since.last().equals(Optional.of(last.at())))
+        .filter(last ->
+            last.to() < last.from()
+                && last.from() == total
+                && since.last().equals(Optional.of(last.at())))
         .isPresent();
   }
 
@@ -213,12 +209,11 @@ public record ReactiveState(
   public Timers timers(ReactivePolicy policy, Instant now) {
     Duration cooldown = policy.duration(PolicyField.TRIGGER_COOLDOWN_SECONDS);
     Set<Trigger> muted = EnumSet.noneOf(Trigger.class);
-    triggered.forEach(
-        (trigger, at) -> {
-          if (Duration.between(at, now).abs().compareTo(cooldown) < 0) {
-            muted.add(trigger);
-          }
-        });
+    triggered.forEach((trigger, at) -> {
+      if (Duration.between(at, now).abs().compareTo(cooldown) < 0) {
+        muted.add(trigger);
+      }
+    });
     return new Timers(
         length(since.up(), now),
         length(since.down(), now),
@@ -264,12 +259,11 @@ public record ReactiveState(
         .filter(last -> total >= Math.min(last.from(), last.to()))
         .filter(last -> total <= Math.max(last.from(), last.to()))
         .filter(last -> total != last.to())
-        .filter(
-            last ->
-                Duration.between(last.at(), now)
-                        .abs()
-                        .compareTo(policy.duration(PolicyField.COOLDOWN_AFTER_UP))
-                    < 0)
+        .filter(last ->
+            Duration.between(last.at(), now)
+                    .abs()
+                    .compareTo(policy.duration(PolicyField.COOLDOWN_AFTER_UP))
+                < 0)
         .isPresent();
   }
 
@@ -339,12 +333,11 @@ public record ReactiveState(
       Arrays.stream(Trigger.values())
           .filter(trigger -> trigger.fires(input.signals(), input.policy()))
           .filter(trigger -> input.timers().ineffective(trigger).isEmpty())
-          .forEach(
-              trigger ->
-                  begun.merge(
-                      trigger,
-                      TriggerReadings.of(trigger, input, change),
-                      (open, next) -> next.emergency() ? next : open));
+          .forEach(trigger ->
+              begun.merge(
+                  trigger,
+                  TriggerReadings.of(trigger, input, change),
+                  (open, next) -> next.emergency() ? next : open));
     }
     return new ReactiveState(acted, target, since, triggered, begun)
         .answered(change, recommendation.fired());

@@ -91,12 +91,11 @@ final class ScaleDown {
     }
     return IntStream.iterate(step, fewer -> fewer > 0, fewer -> fewer - 1)
         .filter(fewer -> othersTooBusy(ruleInput, fewer).isEmpty())
-        .mapToObj(
-            fewer ->
-                Recommendation.change(
-                    -fewer,
-                    ScaleUpScore.NONE,
-                    "more replicas did not lower " + ScaleUpScore.names(inVain.keySet())))
+        .mapToObj(fewer ->
+            Recommendation.change(
+                -fewer,
+                ScaleUpScore.NONE,
+                "more replicas did not lower " + ScaleUpScore.names(inVain.keySet())))
         .findFirst();
   }
 

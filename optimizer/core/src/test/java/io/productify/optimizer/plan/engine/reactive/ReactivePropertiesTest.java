@@ -70,17 +70,16 @@ class ReactivePropertiesTest {
   @Test
   void aCountNeverLeavesItsLimits() {
     List<Recommendation> seen = new ArrayList<>();
-    forEachSituation(
-        ruleInput -> {
-          Recommendation recommendation = ReactiveRules.evaluate(ruleInput);
-          int before = ruleInput.signals().total();
-          int after = before + recommendation.change();
-          assertThat(after)
-              .isBetween(
-                  Math.min(before, ruleInput.policy().min()),
-                  Math.max(before, ruleInput.policy().max()));
-          seen.add(recommendation);
-        });
+    forEachSituation(ruleInput -> {
+      Recommendation recommendation = ReactiveRules.evaluate(ruleInput);
+      int before = ruleInput.signals().total();
+      int after = before + recommendation.change();
+      assertThat(after)
+          .isBetween(
+              Math.min(before, ruleInput.policy().min()),
+              Math.max(before, ruleInput.policy().max()));
+      seen.add(recommendation);
+    });
     assertThat(seen)
         .extracting(recommendation -> Integer.signum(recommendation.change()))
         .contains(-1, 0, 1);
@@ -89,35 +88,33 @@ class ReactivePropertiesTest {
   @Test
   void theRemainingReplicasAreNeverTooBusy() {
     int[] fewer = {0};
-    forEachSituation(
-        ruleInput -> {
-          int total = ruleInput.signals().total();
-          int fewest = ReactiveRules.lowestSafeCount(ruleInput);
-          assertThat(fewest).isLessThanOrEqualTo(total);
-          if (fewest < total) {
-            fewer[0]++;
-            double cpu = ruleInput.signals().of(Signal.AVERAGE_CPU).orElseThrow();
-            assertThat(cpu * ruleInput.signals().running() / fewest).isLessThan(59.5);
-            assertThat(fewest).isGreaterThanOrEqualTo(ruleInput.policy().min());
-          }
-          int idle = ReactiveRules.evaluate(ruleInput).change();
-          if (idle < 0) {
-            assertThat(fewest)
-                .as("what the rules remove they can bear")
-                .isLessThanOrEqualTo(total + idle);
-          }
-        });
+    forEachSituation(ruleInput -> {
+      int total = ruleInput.signals().total();
+      int fewest = ReactiveRules.lowestSafeCount(ruleInput);
+      assertThat(fewest).isLessThanOrEqualTo(total);
+      if (fewest < total) {
+        fewer[0]++;
+        double cpu = ruleInput.signals().of(Signal.AVERAGE_CPU).orElseThrow();
+        assertThat(cpu * ruleInput.signals().running() / fewest).isLessThan(59.5);
+        assertThat(fewest).isGreaterThanOrEqualTo(ruleInput.policy().min());
+      }
+      int idle = ReactiveRules.evaluate(ruleInput).change();
+      if (idle < 0) {
+        assertThat(fewest)
+            .as("what the rules remove they can bear")
+            .isLessThanOrEqualTo(total + idle);
+      }
+    });
     assertThat(fewer[0]).isGreaterThan(100);
   }
 
   @Test
   void aCrashLoopIsNeverScaled() {
-    forEachSituation(
-        ruleInput -> {
-          if (ruleInput.signals().running() == 0) {
-            assertThat(ReactiveRules.evaluate(ruleInput).change()).isZero();
-          }
-        });
+    forEachSituation(ruleInput -> {
+      if (ruleInput.signals().running() == 0) {
+        assertThat(ReactiveRules.evaluate(ruleInput).change()).isZero();
+      }
+    });
   }
 
   @Test
@@ -129,56 +126,50 @@ class ReactivePropertiesTest {
             Signal.MEASURED,
             Signal.AVERAGE_LIMIT_MEMORY,
             Signal.FAILED);
-    forEachSituation(
-        ruleInput -> {
-          if (!ruleInput.signals().measured().keySet().containsAll(needed)) {
-            assertThat(ReactiveRules.evaluate(ruleInput).change()).isNotNegative();
-          }
-        });
+    forEachSituation(ruleInput -> {
+      if (!ruleInput.signals().measured().keySet().containsAll(needed)) {
+        assertThat(ReactiveRules.evaluate(ruleInput).change()).isNotNegative();
+      }
+    });
   }
 
   @Test
   void noReplicaIsRemovedAfterASignalWasLost() {
-    forEachSituation(
-        ruleInput -> {
-          for (Signal lost : ruleInput.signals().measured().keySet()) {
-            Signals poorer = RuleInputs.losing(ruleInput.signals(), lost);
-            if (ruleInput.policy().uses(lost)) {
-              RuleInput after = new RuleInput(poorer, ruleInput.policy(), ruleInput.timers());
-              assertThat(ReactiveRules.evaluate(after).change()).isNotNegative();
-            }
-          }
-        });
+    forEachSituation(ruleInput -> {
+      for (Signal lost : ruleInput.signals().measured().keySet()) {
+        Signals poorer = RuleInputs.losing(ruleInput.signals(), lost);
+        if (ruleInput.policy().uses(lost)) {
+          RuleInput after = new RuleInput(poorer, ruleInput.policy(), ruleInput.timers());
+          assertThat(ReactiveRules.evaluate(after).change()).isNotNegative();
+        }
+      }
+    });
   }
 
   @Test
   void theLastTargetKeepsTheLimitsAndLowersNothing() {
     Random random = new Random(1);
-    forEachSituation(
-        ruleInput -> {
-          Recommendation recommendation = ReactiveRules.evaluate(ruleInput);
-          int total = ruleInput.signals().total();
-          ReactivePolicy policy = ruleInput.policy();
-          RuleInput remembered =
-              new RuleInput(
-                  ruleInput.signals(), policy, ruleInput.timers(), Optional.of(random.nextInt(15)));
-          int count = Reconciliation.of(remembered).count();
-          assertThat(count)
-              .isBetween(
-                  Math.min(total, policy.min()),
-                  Math.max(total, Math.max(policy.min(), policy.max())));
-          assertThat(count).isGreaterThanOrEqualTo(total + recommendation.change());
-          if (ruleInput.signals().running() == 0) {
-            assertThat(count).isEqualTo(total);
-          }
-        });
+    forEachSituation(ruleInput -> {
+      Recommendation recommendation = ReactiveRules.evaluate(ruleInput);
+      int total = ruleInput.signals().total();
+      ReactivePolicy policy = ruleInput.policy();
+      RuleInput remembered =
+          new RuleInput(
+              ruleInput.signals(), policy, ruleInput.timers(), Optional.of(random.nextInt(15)));
+      int count = Reconciliation.of(remembered).count();
+      assertThat(count)
+          .isBetween(
+              Math.min(total, policy.min()), Math.max(total, Math.max(policy.min(), policy.max())));
+      assertThat(count).isGreaterThanOrEqualTo(total + recommendation.change());
+      if (ruleInput.signals().running() == 0) {
+        assertThat(count).isEqualTo(total);
+      }
+    });
   }
 
   @Test
   void theSameSituationHasTheSameVerdict() {
-    forEachSituation(
-        ruleInput ->
-            assertThat(ReactiveRules.evaluate(ruleInput))
-                .isEqualTo(ReactiveRules.evaluate(ruleInput)));
+    forEachSituation(ruleInput ->
+        assertThat(ReactiveRules.evaluate(ruleInput)).isEqualTo(ReactiveRules.evaluate(ruleInput)));
   }
 }

@@ -21,9 +21,8 @@ class ReactiveStateTest {
     Map<Signal, Sample> samples = new EnumMap<>(Signal.class);
     signals
         .measured()
-        .forEach(
-            (signal, value) ->
-                samples.put(signal, new Sample(value, START.getEpochSecond() + second)));
+        .forEach((signal, value) ->
+            samples.put(signal, new Sample(value, START.getEpochSecond() + second)));
     return new ReactiveState.Seen(
         signals.running(),
         signals.pending(),

@@ -239,12 +239,11 @@ final class Assessment {
     int skipped = whole.length() - judged.length();
     double lostPercent =
         100
-            * judged.sum(
-                step ->
-                    Math.max(
-                        0,
-                        load[skipped + step]
-                            - Math.max(limits.min(), proven[step]) * replay.provenRate()))
+            * judged.sum(step ->
+                Math.max(
+                    0,
+                    load[skipped + step]
+                        - Math.max(limits.min(), proven[step]) * replay.provenRate()))
             / judged.sum(step -> load[skipped + step]);
     Platform platform = options.on(match.workloads()).platform();
     PresentScaling present = new PresentScaling(judged, spec);
@@ -311,21 +310,19 @@ final class Assessment {
     double rate = savings.replay().provenRate();
     return likelyCapacity
         .flatMap(this::limit)
-        .or(
-            () ->
-                Optional.of(rate)
-                    .filter(any -> rate > 0 && unit == LoadUnit.REQUESTS)
-                    .map(LimitAdvice::beyond))
+        .or(() ->
+            Optional.of(rate)
+                .filter(any -> rate > 0 && unit == LoadUnit.REQUESTS)
+                .map(LimitAdvice::beyond))
         .filter(any -> signOfALimit(past).isEmpty())
-        .flatMap(
-            advice ->
-                advice.sentence(
-                    platform.orchestrator(),
-                    Math.min(past.replicaHoursPerWeek(), planned.replicaHoursPerWeek()),
-                    past.replicaHoursPerWeek()
-                        - (likelyCapacity.isPresent()
-                            ? planned.likelySavedHoursPerWeek()
-                            : savings.hoursPerWeekAt(advice))))
+        .flatMap(advice ->
+            advice.sentence(
+                platform.orchestrator(),
+                Math.min(past.replicaHoursPerWeek(), planned.replicaHoursPerWeek()),
+                past.replicaHoursPerWeek()
+                    - (likelyCapacity.isPresent()
+                        ? planned.likelySavedHoursPerWeek()
+                        : savings.hoursPerWeekAt(advice))))
         .orElse("");
   }
 
@@ -365,15 +362,14 @@ final class Assessment {
     int spread =
         unit == LoadUnit.ITEMS ? (int) (terms.keptWaitSeconds() / ServiceHistory.STEP_SECONDS) : 0;
     return IntStream.range(0, whole.length())
-        .mapToDouble(
-            step ->
-                Double.isNaN(all.offered(step))
-                    ? Double.NaN
-                    : IntStream.rangeClosed(step - Math.min(spread, ServiceHistory.DAY), step)
-                        .mapToDouble(all::offered)
-                        .filter(Double::isFinite)
-                        .average()
-                        .orElseThrow())
+        .mapToDouble(step ->
+            Double.isNaN(all.offered(step))
+                ? Double.NaN
+                : IntStream.rangeClosed(step - Math.min(spread, ServiceHistory.DAY), step)
+                    .mapToDouble(all::offered)
+                    .filter(Double::isFinite)
+                    .average()
+                    .orElseThrow())
         .toArray();
   }
 
@@ -433,15 +429,14 @@ final class Assessment {
     Function<IntToDoubleFunction, List<Double>> means =
         value ->
             IntStream.range(0, judged.length() / width)
-                .mapToObj(
-                    point ->
-                        Precision.round(
-                            IntStream.range(point * width, (point + 1) * width)
-                                .filter(judged::isKnown)
-                                .mapToDouble(value)
-                                .average()
-                                .orElse(Double.NaN),
-                            2))
+                .mapToObj(point ->
+                    Precision.round(
+                        IntStream.range(point * width, (point + 1) * width)
+                            .filter(judged::isKnown)
+                            .mapToDouble(value)
+                            .average()
+                            .orElse(Double.NaN),
+                        2))
                 .toList();
     return new Chart(
         judged.usage().grid().epochSecondAt(-1),
@@ -449,8 +444,7 @@ final class Assessment {
         means.apply(judged::ran),
         means.apply(step -> counts[step]),
         means.apply(step -> outcomes.offered(step) / provenRate),
-        means.apply(
-            step ->
-                outcomes.lost(step) > 0 ? 100 * outcomes.lost(step) / outcomes.offered(step) : 0));
+        means.apply(step ->
+            outcomes.lost(step) > 0 ? 100 * outcomes.lost(step) / outcomes.offered(step) : 0));
   }
 }

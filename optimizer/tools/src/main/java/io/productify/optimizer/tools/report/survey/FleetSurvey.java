@@ -153,12 +153,9 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
                 .filter(
                     each -> each.load().isCountedInside() && each.load().id().equals(report.load()))
                 .findFirst()
-                .map(
-                    each ->
-                        CountedInside.of(
-                            each.load().load(),
-                            same.choice(),
-                            options.on(each.workloads()).platform()))
+                .map(each ->
+                    CountedInside.of(
+                        each.load().load(), same.choice(), options.on(each.workloads()).platform()))
                 .orElse(null));
     return row.planned() == null
         ? row
@@ -243,20 +240,16 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
             .filter(any -> !options.selection().scales(match));
     return ServiceHistory.of(read)
         .map(history -> new Assessment(match, history, spec, options).report(unscalable))
-        .or(
-            () ->
-                unscalable.map(
-                    cause ->
-                        ServiceReport.of(match, Verdict.NOT_TO_SCALE, cause)
-                            .with(Use.of(known, spec))))
-        .orElseGet(
-            () ->
-                ServiceReport.of(
-                        match,
-                        Verdict.NOT_REPLAYED,
-                        match.load().load().isCpu()
-                            ? "Prometheus has neither its requests nor its CPU: let it scrape its proxy, or cAdvisor"
-                            : "its load and its replicas are never known at the same time: try again later")
-                    .with(Use.of(known, spec)));
+        .or(() ->
+            unscalable.map(cause ->
+                ServiceReport.of(match, Verdict.NOT_TO_SCALE, cause).with(Use.of(known, spec))))
+        .orElseGet(() ->
+            ServiceReport.of(
+                    match,
+                    Verdict.NOT_REPLAYED,
+                    match.load().load().isCpu()
+                        ? "Prometheus has neither its requests nor its CPU: let it scrape its proxy, or cAdvisor"
+                        : "its load and its replicas are never known at the same time: try again later")
+                .with(Use.of(known, spec)));
   }
 }

@@ -21,10 +21,9 @@ record LikelyCapacity(Resource cpu, Optional<Resource> workers, boolean exported
     double used = history.percentile(50, step -> history.cores(step) / history.ready(step));
     return Optional.of(Resource.of("CPU", cores, used, demand).statedAt(LimitAdvice.CPU_SHARE))
         .filter(any -> cores > 0 && demand.perRequest() > 0)
-        .map(
-            cpu ->
-                new LikelyCapacity(
-                    cpu, workers(history), history.exportedWorkers() == history.workers()));
+        .map(cpu ->
+            new LikelyCapacity(
+                cpu, workers(history), history.exportedWorkers() == history.workers()));
   }
 
   /**
@@ -88,10 +87,8 @@ record LikelyCapacity(Resource cpu, Optional<Resource> workers, boolean exported
   LimitAdvice advice() {
     return limitingWorkers()
         .map(pool -> exported ? LimitAdvice.ofPool(pool) : LimitAdvice.ofRate(rate()))
-        .orElseGet(
-            () ->
-                LimitAdvice.ofCpu(
-                    rate(), workers.map(pool -> pool.demand().perRequest()).orElse(0.0)));
+        .orElseGet(() ->
+            LimitAdvice.ofCpu(rate(), workers.map(pool -> pool.demand().perRequest()).orElse(0.0)));
   }
 
   /** Returns the requests that a replica must be able to work on at once; 0 if it is not known. */

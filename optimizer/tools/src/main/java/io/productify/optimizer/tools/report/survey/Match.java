@@ -52,11 +52,10 @@ record Match(
   String name() {
     String own =
         workload()
-            .map(
-                known ->
-                    known.group().isEmpty() || known.group().equals(known.name())
-                        ? known.name()
-                        : known.name() + "/" + known.group())
+            .map(known ->
+                known.group().isEmpty() || known.group().equals(known.name())
+                    ? known.name()
+                    : known.name() + "/" + known.group())
             .orElseGet(() -> LoadNames.withoutProvider(load));
     return namespace().isEmpty() ? own : namespace() + "/" + own;
   }

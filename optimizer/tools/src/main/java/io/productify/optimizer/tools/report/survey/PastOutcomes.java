@@ -127,11 +127,10 @@ final class PastOutcomes {
 
   /** Returns the mean cores of a replica at a lost request; {@code NaN} if they are not known. */
   double coresAtLosses() {
-    return history.sum(
-            step ->
-                lost(step) > 0 && history.cores(step) > 0 && history.ready(step) > 0
-                    ? lost(step) * history.cores(step) / history.ready(step)
-                    : 0)
+    return history.sum(step ->
+        lost(step) > 0 && history.cores(step) > 0 && history.ready(step) > 0
+            ? lost(step) * history.cores(step) / history.ready(step)
+            : 0)
         / history.sum(step -> history.cores(step) > 0 ? lost(step) : 0);
   }
 

@@ -12,11 +12,8 @@ record PresentScaling(ServiceHistory history, Workload.Spec spec) {
 
   String causeOfLosses(PastOutcomes outcomes) {
     if (2
-            * history.sum(
-                step ->
-                    Math.round(history.provided(step)) >= spec.maxReplicas()
-                        ? outcomes.lost(step)
-                        : 0)
+            * history.sum(step ->
+                Math.round(history.provided(step)) >= spec.maxReplicas() ? outcomes.lost(step) : 0)
         > history.sum(outcomes::lost)) {
       return "its HPA was at its maximum of " + Math.round(spec.maxReplicas());
     }

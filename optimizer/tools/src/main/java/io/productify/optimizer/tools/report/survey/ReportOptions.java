@@ -36,13 +36,12 @@ public record ReportOptions(
     List<Platform> all =
         workloads.stream()
             .filter(workload -> workload.kind().isScalable())
-            .map(
-                workload ->
-                    switch (workload.kind()) {
-                      case DEPLOYMENT, STATEFULSET, DAEMONSET, JOB -> Platform.KUBERNETES;
-                      case NOMAD -> Platform.NOMAD;
-                      case SWARM -> Platform.SWARM;
-                    })
+            .map(workload ->
+                switch (workload.kind()) {
+                  case DEPLOYMENT, STATEFULSET, DAEMONSET, JOB -> Platform.KUBERNETES;
+                  case NOMAD -> Platform.NOMAD;
+                  case SWARM -> Platform.SWARM;
+                })
             .distinct()
             .toList();
     return new ReportOptions(

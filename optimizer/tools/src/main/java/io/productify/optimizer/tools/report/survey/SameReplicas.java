@@ -43,24 +43,22 @@ record SameReplicas(List<Match> matches, LoadChoice choice) {
   private static List<FoundLoad> means(List<Match> counted, FleetSource source, TimeGrid day) {
     List<double[]> rates =
         counted.stream()
-            .map(
-                each ->
-                    source.history(each.load(), each.workload(), day).points(Usage.REQUEST_RATE))
+            .map(each ->
+                source.history(each.load(), each.workload(), day).points(Usage.REQUEST_RATE))
             .toList();
     int[] steps =
         IntStream.range(0, day.length())
             .filter(step -> rates.stream().allMatch(rate -> rate[step] >= 0))
             .toArray();
     return IntStream.range(0, counted.size())
-        .mapToObj(
-            i -> {
-              FoundLoad load = counted.get(i).load();
-              return load.withRate(
-                  Arrays.stream(steps)
-                      .mapToDouble(step -> rates.get(i)[step])
-                      .average()
-                      .orElse(load.requestsPerSecond()));
-            })
+        .mapToObj(i -> {
+          FoundLoad load = counted.get(i).load();
+          return load.withRate(
+              Arrays.stream(steps)
+                  .mapToDouble(step -> rates.get(i)[step])
+                  .average()
+                  .orElse(load.requestsPerSecond()));
+        })
         .toList();
   }
 
@@ -76,11 +74,10 @@ record SameReplicas(List<Match> matches, LoadChoice choice) {
             .filter(each -> !each.load().load().isCpu() && each.load().id().equals(row.load()))
             .findFirst();
     own.filter(each -> each.how().equals(CpuMatcher.HOW))
-        .ifPresent(
-            each ->
-                doubts.add(
-                    "only its CPU ties it to this load: confirm that with "
-                        + each.option(row.workload())));
+        .ifPresent(each ->
+            doubts.add(
+                "only its CPU ties it to this load: confirm that with "
+                    + each.option(row.workload())));
     if (own.isPresent()
         && !row.otherLoads().isEmpty()
         && (matches.stream().anyMatch(each -> each.load().isQueue())

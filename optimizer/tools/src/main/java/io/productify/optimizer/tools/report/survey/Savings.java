@@ -76,9 +76,8 @@ record Savings(
   /** Returns no less than the proven saving; empty without a capacity. */
   Optional<Saving> likely(Saving atLeast) {
     return capacity
-        .map(
-            known ->
-                of(step -> Math.max(at(known, step), bounds.likelyAt(step)), replay.limits().min()))
+        .map(known ->
+            of(step -> Math.max(at(known, step), bounds.likelyAt(step)), replay.limits().min()))
         .map(estimated -> estimated.hoursPerWeek > atLeast.hoursPerWeek ? estimated : atLeast);
   }
 

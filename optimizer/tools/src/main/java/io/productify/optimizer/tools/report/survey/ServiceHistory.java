@@ -68,11 +68,10 @@ record ServiceHistory(UsageHistory usage) {
   /** A rate over a step with only some of its samples is too low. */
   private static boolean bordersGap(UsageHistory read, int step) {
     return IntStream.of(step - 1, step + 1)
-        .anyMatch(
-            next ->
-                next >= 0
-                    && next < read.grid().length()
-                    && Double.isNaN(read.at(Usage.REQUEST_RATE, next)));
+        .anyMatch(next ->
+            next >= 0
+                && next < read.grid().length()
+                && Double.isNaN(read.at(Usage.REQUEST_RATE, next)));
   }
 
   int length() {

@@ -30,17 +30,15 @@ final class Unscalable {
     double most = ServiceReport.Use.of(history.usage(), spec).replicas().most();
     return match
         .workload()
-        .flatMap(
-            workload ->
-                Optional.of(
-                        spec.onEachNode()
-                            ? "it runs once on each node, as a global service or a system job does"
-                            : autoscaled && (most > 1 || spec.maxReplicas() > 1)
-                                ? ""
-                                : ofConstant(workload, most, match.load().load().isCpu()))
-                    .filter(why -> !why.isEmpty())
-                    .map(
-                        why -> "%s. If it scales, add --include %s".formatted(why, workload.id())));
+        .flatMap(workload ->
+            Optional.of(
+                    spec.onEachNode()
+                        ? "it runs once on each node, as a global service or a system job does"
+                        : autoscaled && (most > 1 || spec.maxReplicas() > 1)
+                            ? ""
+                            : ofConstant(workload, most, match.load().load().isCpu()))
+                .filter(why -> !why.isEmpty())
+                .map(why -> "%s. If it scales, add --include %s".formatted(why, workload.id())));
   }
 
   private static String ofConstant(Workload workload, double most, boolean onlyCpu) {

@@ -67,12 +67,11 @@ final class WorkloadMatcher {
     List<String> ids = loads.stream().map(FoundLoad::id).toList();
     typed.keySet().forEach(id -> requireAmong("load", id, ids));
     return loads.stream()
-        .map(
-            load ->
-                Optional.ofNullable(typed.get(load.id()))
-                    .map(target -> byOption(load, target))
-                    .or(() -> byOwners(load))
-                    .orElseGet(() -> byName(load)))
+        .map(load ->
+            Optional.ofNullable(typed.get(load.id()))
+                .map(target -> byOption(load, target))
+                .or(() -> byOwners(load))
+                .orElseGet(() -> byName(load)))
         .toList();
   }
 
@@ -110,9 +109,8 @@ final class WorkloadMatcher {
         load.pods().stream().map(pod -> owners.getOrDefault(pod, "")).collect(Collectors.toSet());
     return Optional.of(workloads.stream().filter(each -> ids.contains(each.id())).toList())
         .filter(found -> !found.isEmpty())
-        .map(
-            found ->
-                new Match(load, found, "by the owner of its pods", false, OptionalInt.empty()));
+        .map(found ->
+            new Match(load, found, "by the owner of its pods", false, OptionalInt.empty()));
   }
 
   private Match byName(FoundLoad load) {
@@ -120,9 +118,8 @@ final class WorkloadMatcher {
     return names.stream()
         .flatMap(name -> byName(load, name, names.get(0).substring(name.length())).stream())
         .findFirst()
-        .orElseGet(
-            () ->
-                new Match(load, List.of(), "by the load's own series", false, OptionalInt.empty()));
+        .orElseGet(() ->
+            new Match(load, List.of(), "by the load's own series", false, OptionalInt.empty()));
   }
 
   /**

@@ -115,11 +115,11 @@ class AssessmentTest {
       delimiter = '|',
       textBlock =
           """
-      200 | NOMAD      | max_cpu_utilization = 70
-      8   | NOMAD      | concurrency_per_replica = 8
-      8   | SWARM      | swarmctl.concurrency_per_replica: "8"
-      200 | KUBERNETES | load.maxCpuUtilization: 70
-      """)
+          200 | NOMAD      | max_cpu_utilization = 70
+          8   | NOMAD      | concurrency_per_replica = 8
+          8   | SWARM      | swarmctl.concurrency_per_replica: "8"
+          200 | KUBERNETES | load.maxCpuUtilization: 70
+          """)
   void theSettingIsThatOfTheResourceThatFillsFirst(int pool, Platform platform, String line) {
     assertThat(
             capacity(pods(AssessmentTest::daily).with(Usage.POOL_SIZE, step -> pool))

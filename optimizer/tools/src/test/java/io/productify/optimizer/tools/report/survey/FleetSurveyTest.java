@@ -49,16 +49,15 @@ class FleetSurveyTest {
     @Override
     public List<FoundLoad> loads(Instant at) {
       return IntStream.range(0, all.size())
-          .mapToObj(
-              i ->
-                  new FoundLoad(
-                          new NamedLoad("traefik", "" + i),
-                          "",
-                          List.of(),
-                          1,
-                          OptionalInt.empty(),
-                          false)
-                      .with(FoundLoad.Counter.PROXY))
+          .mapToObj(i ->
+              new FoundLoad(
+                      new NamedLoad("traefik", "" + i),
+                      "",
+                      List.of(),
+                      1,
+                      OptionalInt.empty(),
+                      false)
+                  .with(FoundLoad.Counter.PROXY))
           .toList();
     }
 
