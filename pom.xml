@@ -39,32 +39,32 @@
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
 
     <!-- Libraries that more than one module uses; the Quarkus platform is imported by optimizer alone,
          because its gRPC and Netty are older than those of strategy-plugin. -->
-    <quarkus.version>3.33.2</quarkus.version>
-    <jspecify.version>1.0.0</jspecify.version>
-    <junit.version>6.0.3</junit.version>
+    <quarkus.version>3.40.2.1</quarkus.version>
+    <jspecify.version>1.0.1</jspecify.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
-    <wiremock.version>3.13.2</wiremock.version>
+    <wiremock.version>3.13.3</wiremock.version>
     <tablesaw.version>0.44.4</tablesaw.version>
     <ortools.version>9.15.6755</ortools.version>
     <!-- The profiles below choose it by the machine; -Dsolver.platform=linux-aarch64 builds for another one. -->
     <solver.platform>linux-x86-64</solver.platform>
-    <gson.version>2.13.2</gson.version>
+    <gson.version>2.15.0</gson.version>
     <picocli.version>4.7.7</picocli.version>
     <commons-math.version>3.6.1</commons-math.version>
-    <antrun.version>3.1.0</antrun.version>
+    <antrun.version>3.2.0</antrun.version>
 
     <!-- .ci/build sets -nowarn. -->
     <warnings.argument>-Werror</warnings.argument>
 
-    <!-- Error Prone and NullAway take more than half of the time of compiling: only make test-all has them. Two
+    <!-- Error Prone and NullAway take more than half of the time of compiling: only make test-all has them. Three
          checks are off: numerical kernels work on double[], and the records that carry them are never compared;
-         immutability of enums would need annotations of the checker's. -->
-    <checker.argument>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.params.Parameter -XepOpt:NullAway:CustomInitializerAnnotations=org.junit.jupiter.params.BeforeParameterizedClassInvocation -XepOpt:NullAway:OnlyNullMarked=true</checker.argument>
+         immutability of enums would need annotations of the checker's; long templates read better with a name. -->
+    <checker.argument>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineFormatString:OFF -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.params.Parameter -XepOpt:NullAway:CustomInitializerAnnotations=org.junit.jupiter.params.BeforeParameterizedClassInvocation -XepOpt:NullAway:OnlyNullMarked=true</checker.argument>
 
     <!-- JVMs that run the scenarios of e2e at the same time; -Dtest.forks=1 runs one class after the other. -->
     <test.forks>3</test.forks>
@@ -75,13 +75,13 @@
     <unverified>-XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</unverified>
 
     <!-- Build tools. -->
-    <compiler.plugin.version>3.15.0</compiler.plugin.version>
-    <surefire.version>3.5.6</surefire.version>
+    <compiler.plugin.version>3.16.0</compiler.plugin.version>
+    <surefire.version>3.7.0</surefire.version>
     <spotless.version>3.12.0</spotless.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <cyclonedx.version>2.9.3</cyclonedx.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
   </properties>
 
   <dependencyManagement>
@@ -146,32 +146,32 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -365,17 +365,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <!-- The checkers follow the compiler they plug into. -->
-      <id>jdk-21-or-newer</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <errorprone.version>2.52.0</errorprone.version>
-        <google-java-format.version>2.0.0</google-java-format.version>
-      </properties>
     </profile>
   </profiles>
 </project>

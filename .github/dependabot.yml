@@ -5,12 +5,6 @@ updates:
     schedule: {interval: weekly}
     groups:
       patches: {update-types: [patch]}
-    ignore:
-      # Quarkus stays on a long-term release, and Error Prone on one that runs on Java 17.
-      - dependency-name: io.quarkus*
-        update-types: [version-update:semver-major, version-update:semver-minor]
-      - dependency-name: com.google.errorprone:error_prone_core
-        versions: ['[2.43,)']
   - package-ecosystem: docker
     directories: [/deploy, /deploy/kubernetes, /deploy/swarm, /deploy/swarm/cadvisor]
     schedule: {interval: weekly}

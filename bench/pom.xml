@@ -14,7 +14,7 @@
 
   <properties>
     <jmh.version>1.37</jmh.version>
-    <jacoco.version>0.8.14</jacoco.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <!-- What JMH generates warns of itself. -->
     <warnings.argument>-nowarn</warnings.argument>
     <!-- Nothing of this module ships. -->

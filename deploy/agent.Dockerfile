@@ -7,7 +7,7 @@
 #
 # Works with a read-only root file system and as any user. deploy/check-images tests this.
 
-FROM maven:3.9-eclipse-temurin-17 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 RUN mvn -B -ntp -q -Pbundle -pl strategy-plugin package -DskipTests \

@@ -6,14 +6,14 @@
 #
 # deploy/check-images tests the image this way.
 
-FROM maven:3.9-eclipse-temurin-17 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 RUN mvn -B -ntp -q -pl optimizer package -DskipTests
 
 # An image with glibc, because the solver's library does not support musl. The tag follows
-# the updates of Java 17: build with --pull.
-FROM eclipse-temurin:17-jre-noble
+# the updates of Java 25: build with --pull.
+FROM eclipse-temurin:25-jre-noble
 RUN groupadd --gid 10001 optimizer \
  && useradd --uid 10001 --gid 10001 --no-create-home --shell /usr/sbin/nologin optimizer \
  && install -d -o optimizer -g optimizer /data

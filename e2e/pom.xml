@@ -15,9 +15,9 @@
   <properties>
     <!-- The tag of tests that wait for minutes of real time. -Dtests.thorough runs them too. -->
     <long.runs>nightly</long.runs>
-    <grpc.version>1.85.1</grpc.version>
-    <jackson.version>2.21.10</jackson.version>
-    <selenium.version>4.52.0</selenium.version>
+    <grpc.version>1.86.0</grpc.version>
+    <jackson.version>2.23.1</jackson.version>
+    <selenium.version>4.55.0</selenium.version>
     <!-- The lists of dependencies are there with -Psbom alone. -->
     <excludedGroups>sbom</excludedGroups>
     <release.skip>false</release.skip>
@@ -49,19 +49,19 @@
     <dependency>
       <groupId>com.rabbitmq</groupId>
       <artifactId>amqp-client</artifactId>
-      <version>5.38.0</version>
+      <version>5.39.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
-      <version>4.1.0</version>
+      <version>4.4.0</version>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>
-      <version>2.21.1</version>
+      <version>2.26.4</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -12,10 +12,8 @@
   <name>Productify strategy plugin</name>
 
   <properties>
-    <grpc.version>1.85.1</grpc.version>
-    <!-- The newest code generator that Maven Central serves; its code runs on the newer runtime. -->
-    <grpc.generator.version>1.83.1</grpc.generator.version>
-    <protobuf.version>4.34.1</protobuf.version>
+    <grpc.version>1.86.0</grpc.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
     <os-maven.version>1.7.1</os-maven.version>
     <protobuf.plugin.version>0.6.1</protobuf.plugin.version>
@@ -119,7 +117,7 @@
         <configuration>
           <protocArtifact>com.google.protobuf:protoc:${protobuf.version}:exe:${os.detected.classifier}</protocArtifact>
           <pluginId>grpc-java</pluginId>
-          <pluginArtifact>io.grpc:protoc-gen-grpc-java:${grpc.generator.version}:exe:${os.detected.classifier}</pluginArtifact>
+          <pluginArtifact>io.grpc:protoc-gen-grpc-java:${grpc.version}:exe:${os.detected.classifier}</pluginArtifact>
           <pluginParameter>@generated=omit</pluginParameter>
           <!-- Else every build writes the sources again, and compiles everything that uses them. -->
           <checkStaleness>true</checkStaleness>
@@ -223,8 +221,7 @@
     </plugins>
   </build>
 
-  <!-- -Pbundle: target/bundle, the same with a Java runtime inside. Where the JDK cannot make one, the
-       build says so and goes on without the bundle's tests. -->
+  <!-- -Pbundle: target/bundle, the same with a Java runtime inside. -->
   <profiles>
     <profile>
       <id>bundle</id>
@@ -241,7 +238,6 @@
                   <goal>run</goal>
                 </goals>
                 <configuration>
-                  <exportAntProperties>true</exportAntProperties>
                   <target>
                     <exec executable="sh" failonerror="true">
                       <arg file="${project.basedir}/src/main/launcher/make-bundle"/>
@@ -249,11 +245,6 @@
                       <arg file="${project.build.directory}/dist"/>
                       <arg file="${project.build.directory}/bundle"/>
                     </exec>
-                    <condition property="bundle.tests.left.out" value="true" else="false">
-                      <not>
-                        <available file="${project.build.directory}/bundle"/>
-                      </not>
-                    </condition>
                   </target>
                 </configuration>
               </execution>
@@ -270,7 +261,6 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
-                  <skip>${bundle.tests.left.out}</skip>
                   <includes>
                     <include>**/BundleIT.java</include>
                   </includes>

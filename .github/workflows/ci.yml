@@ -25,7 +25,7 @@ jobs:
     timeout-minutes: 90
     # .ci/run needs root on Debian 12, and a newer Go than Debian's.
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       # The tests mount file systems (--privileged), wait for the end of orphans (--init), and run Chromium.
       # Nomad and Docker need control groups of their own, and a /tmp that is no overlay.
       options: --privileged --init --shm-size 2g --cgroupns host --volume /tmp
@@ -49,10 +49,7 @@ jobs:
           key: parts-${{ matrix.platform }}-${{ hashFiles('e2e/parts', 'e2e/swarm/parts', '**/go.sum') }}
       # The clone belongs to the runner's user, and go build asks git about it.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The tests take Nomad, Traefik and Caddy from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchains
       - run: .ci/run
 
   # The programs of a release bring their own Java and solver, so each processor builds its own.
@@ -70,9 +67,13 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
-      - run: apt-get update && apt-get install -y --no-install-recommends openjdk-17-jdk-headless maven make binutils
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates curl unzip make binutils
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - run: make release
-      - run: mvn -B -ntp test -pl optimizer -Dtest='Milp*Test,SqliteStoreTest'
+      - run: .ci/mvn test -pl optimizer -Dtest='Milp*Test,SqliteStoreTest'
       - uses: actions/upload-artifact@v4
         with:
           name: release-${{ matrix.machine }}

@@ -14,7 +14,7 @@ jobs:
     timeout-minutes: 270
     # .ci/run needs root on Debian 12, and a newer Go than Debian's.
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       # The tests mount file systems (--privileged), wait for the end of orphans (--init), and run Chromium.
       # The kubelet needs control groups of its own, and a /tmp that is no overlay.
       options: --privileged --init --shm-size 2g --cgroupns host --volume /tmp
@@ -26,10 +26,7 @@ jobs:
           persist-credentials: false
       # The clone belongs to the runner's user, and go build asks git about it.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      # The tests take Nomad, Traefik and Caddy from conda-forge.
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchains
       # All cases of the property tests, and the scenarios that take minutes of real time.
       - run: .ci/run -Dtests.thorough
       - run: make soak MINUTES=60
@@ -49,7 +46,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container:
-      image: golang:1.26-bookworm
+      image: golang:1.27-bookworm
       options: --privileged --init --shm-size 2g --cgroupns host --volume /tmp
     env:
       LANG: C.UTF-8
@@ -59,9 +56,7 @@ jobs:
         with:
           persist-credentials: false
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
+      - uses: ./.github/actions/toolchains
       - run: .ci/run
 
   # The search for harm, on its known seeds and on fresh ones. It fails if its result gets worse.
@@ -79,7 +74,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
       - run: make simulate ${{ matrix.worlds }} SEED=1 SEEDS=40
       - run: make simulate ${{ matrix.worlds }} SEEDS=100
       - uses: actions/upload-artifact@v4

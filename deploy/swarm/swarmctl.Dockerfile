@@ -2,12 +2,12 @@
 #
 # Works with a read-only root file system and without capabilities. It runs as root, who owns Docker's socket.
 
-FROM maven:3.9-eclipse-temurin-17 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 RUN mvn -B -ntp -q -pl swarm -am package -DskipTests
 
-FROM eclipse-temurin:17-jre-noble
+FROM eclipse-temurin:25-jre-noble
 COPY --from=build /src/swarm/target/dist /opt/swarmctl
 RUN ln -s /opt/swarmctl/swarmctl /usr/local/bin/swarmctl
 EXPOSE 8889

@@ -1,6 +1,6 @@
 module productify/e2e/agent
 
-go 1.25.10
+go 1.27.0
 
 // The real agent that the end-to-end tests run, built by e2e/parts at exactly this version.
 tool github.com/hashicorp/nomad-autoscaler

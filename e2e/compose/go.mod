@@ -1,6 +1,6 @@
 module productify/e2e/compose
 
-go 1.25.10
+go 1.27.0
 
 require github.com/compose-spec/compose-go/v2 v2.4.9
 

@@ -1,6 +1,6 @@
 module productify/e2e/workflow
 
-go 1.25.10
+go 1.27.0
 
 tool github.com/rhysd/actionlint/cmd/actionlint
 

@@ -15,9 +15,9 @@
   <description>The versions and test libraries of all modules of the optimizer.</description>
 
   <properties>
-    <classgraph.version>4.8.200</classgraph.version>
+    <classgraph.version>4.8.202</classgraph.version>
     <uplot.version>1.6.30</uplot.version>
-    <sqlite-jdbc.version>3.53.0.0</sqlite-jdbc.version>
+    <sqlite-jdbc.version>3.55.0.0</sqlite-jdbc.version>
     <!-- One list of libraries covers all modules: see ../pom.xml. -->
     <cyclonedx.skip>true</cyclonedx.skip>
   </properties>
@@ -31,7 +31,7 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
-      <!-- Tablesaw's own classgraph fails inside Quarkus tests. -->
+      <!-- Tablesaw's own classgraph fails inside Quarkus tests, and Tablesaw needs version 4. -->
       <dependency>
         <groupId>io.github.classgraph</groupId>
         <artifactId>classgraph</artifactId>

@@ -1,6 +1,6 @@
 # cAdvisor for the stack: docker build -t localhost/productify/cadvisor:0.5.0 deploy/swarm/cadvisor
 
-FROM golang:1.26-bookworm AS build
+FROM golang:1.27-bookworm AS build
 WORKDIR /src
 COPY . .
 RUN CGO_ENABLED=0 go build -trimpath -ldflags '-s -w' -o /cadvisor

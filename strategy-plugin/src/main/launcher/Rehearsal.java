@@ -1,6 +1,7 @@
 import com.google.protobuf.Empty;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
@@ -51,6 +52,7 @@ final class Rehearsal {
                   UnixDomainSocketAddress.of(Path.of(stdout.readLine().split("\\|", -1)[3])))
               .channelType(NioDomainSocketChannel.class, UnixDomainSocketAddress.class)
               .eventLoopGroup(threads)
+              .withOption(ChannelOption.SO_KEEPALIVE, null)
               .overrideAuthority("plugin")
               .usePlaintext()
               .build();

@@ -91,7 +91,7 @@ public record OptimizerConnection(
    */
   public CompletableFuture<Json> post(Call call, Executor thread) {
     CompletableFuture<Json> answer = failingAfter(timeouts.call());
-    var unused =
+    var _ =
         attempt(call, thread, answer)
             .exceptionallyCompose(fault ->
                 CallFailure.of(fault).mayPass() && !answer.isDone()
@@ -115,7 +115,7 @@ public record OptimizerConnection(
   private CompletableFuture<Json> attempt(
       Call call, Executor thread, CompletableFuture<Json> answer) {
     CompletableFuture<Json> reply = failingAfter(timeouts.attempt());
-    var unused = answer.whenComplete((body, fault) -> reply.cancel(false));
+    var _ = answer.whenComplete((body, fault) -> reply.cancel(false));
     thread.execute(() -> {
       if (!reply.isDone()) {
         send(call, reply);
@@ -129,7 +129,7 @@ public record OptimizerConnection(
       Optional<String> token = call.token().get();
       CompletableFuture<HttpResponse<byte[]>> exchange =
           http.get().sendAsync(request(call, token), info -> new BoundedBody());
-      var unused =
+      var _ =
           exchange
               .thenApply(response -> read(response, token))
               .whenComplete((body, fault) -> settle(reply, body, fault));

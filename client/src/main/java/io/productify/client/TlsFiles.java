@@ -67,7 +67,7 @@ public final class TlsFiles {
   /** Returns the mistakes in the files, each with its key; empty if all are valid. */
   public static List<String> mistakes(Tls tls) {
     try {
-      Optional<SSLContext> unused = context(tls);
+      var _ = context(tls);
       return List.of();
     } catch (InvalidException e) {
       return e.mistakes();

@@ -59,7 +59,7 @@ public record Result(int wanted, String cause, List<Correction> corrections, Sta
 
   /** Returns the count to run. */
   public int count() {
-    return corrections.isEmpty() ? wanted : corrections.get(corrections.size() - 1).count();
+    return corrections.isEmpty() ? wanted : corrections.getLast().count();
   }
 
   /** Returns the cause and all corrections in one sentence. */

@@ -109,7 +109,7 @@ public final class Stabilizer {
             rules,
             raw >= running ? now : known.map(State::lastAtOrAbove).orElse(OptionalLong.empty()),
             raw <= running ? now : known.map(State::lastAtOrBelow).orElse(OptionalLong.empty()));
-    return new Verdict(known.flatMap(unused -> hold(raw, running, state, nanos)), state);
+    return new Verdict(known.flatMap(_ -> hold(raw, running, state, nanos)), state);
   }
 
   private Optional<Hold> hold(int raw, int running, State state, long nanos) {

@@ -173,7 +173,7 @@ final class PredictiveStrategy {
 
   private <T> CompletableFuture<T> within(Duration deadline, CompletableFuture<T> result, T late) {
     CompletableFuture<Duration> timer = timers.apply(deadline);
-    var unused = timer.thenRun(() -> result.complete(late));
+    var _ = timer.thenRun(() -> result.complete(late));
     return result.whenComplete((given, failure) -> timer.complete(deadline));
   }
 

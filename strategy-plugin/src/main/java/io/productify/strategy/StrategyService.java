@@ -69,7 +69,7 @@ final class StrategyService extends StrategyPluginServiceGrpc.StrategyPluginServ
 
   private void evaluate(Evaluation evaluation, StreamObserver<RunResponse> responseObserver) {
     try {
-      var unused =
+      var _ =
           strategy
               .evaluate(evaluation)
               .thenApply(answer -> new Reply(answer, response(answer)))

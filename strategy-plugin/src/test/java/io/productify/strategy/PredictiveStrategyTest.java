@@ -206,7 +206,7 @@ class PredictiveStrategyTest {
   void risesToTheFloorsOfItsLastPlanAsFarAsTheBlockAllows(String key, String value, int count)
       throws Exception {
     Floors floors = new Floors(Instant.EPOCH, 3600, List.of(3, 9));
-    var unused = evaluate(3);
+    var _ = evaluate(3);
     sent.get(0)
         .complete(
             new Planned(
@@ -228,7 +228,7 @@ class PredictiveStrategyTest {
   void theBlockLimitsWhatIsRestored(String key, String value, int restored) throws Exception {
     Map<String, String> block = new TreeMap<>(BLOCK);
     block.put(key, value);
-    var unused = evaluate(block, 7, samples(42));
+    var _ = evaluate(block, 7, samples(42));
     sent.get(0).complete(new Failed(Kind.UNREACHABLE, "optimizer unreachable"));
 
     CompletableFuture<Answer> answer = evaluate(block, 2, samples(42));
@@ -241,7 +241,7 @@ class PredictiveStrategyTest {
 
   @Test
   void saysThatNomadStartsNoReplicaForAnOrder() throws Exception {
-    var unused = evaluate(3);
+    var _ = evaluate(3);
     sent.get(0).complete(new Planned(plan(60, 6)));
     now.addAndGet(TimeUnit.SECONDS.toNanos(30));
 
@@ -334,7 +334,7 @@ class PredictiveStrategyTest {
 
   @Test
   void tellsTheOptimizerOfAResetAtOnceAndKeepsItsPlanMeanwhile() throws Exception {
-    var unused = evaluate(BLOCK, 7, samples(42));
+    var _ = evaluate(BLOCK, 7, samples(42));
     sent.get(0).complete(new Planned(plan(15, 8, 8)));
 
     CompletableFuture<Answer> answer = evaluate(BLOCK, 2, samples(42));
@@ -348,7 +348,7 @@ class PredictiveStrategyTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void asksAgainBeforeAKeptPlanRemovesReplicas(boolean responds) throws Exception {
-    var unused = evaluate(BLOCK, 4, samples(42));
+    var _ = evaluate(BLOCK, 4, samples(42));
     sent.get(0).complete(new Planned(plan(15, 4, 3, 3)));
     now.addAndGet(TimeUnit.SECONDS.toNanos(10));
     assertThat(evaluate(BLOCK, 4, samples(42)).join().meta()).containsEntry("source", "cached");
@@ -438,7 +438,7 @@ class PredictiveStrategyTest {
       int desired, int running, int planned, int pending, boolean reset, Direction direction)
       throws Exception {
     nomadShows(8, 8, Optional.empty());
-    var unused = evaluate(8);
+    var _ = evaluate(8);
     sent.get(0).complete(new Planned(plan(15, 8)));
     nomadShows(desired, running, Optional.of("a canary"));
 

@@ -63,7 +63,7 @@ record Hour(Instant begin, int minutes, List<Phase> phases) {
   }
 
   private Phase last() {
-    return phases.get(phases.size() - 1);
+    return phases.getLast();
   }
 
   /** Returns the phase of a time, or the nearest one. */

@@ -92,7 +92,7 @@ final class StoreGuest {
         optimizer
             .map(running -> plan(running, service.request()))
             .orElseGet(() -> query(fleet.address, service.plainQuery(), Instant.now()));
-    var unused =
+    var _ =
         HTTP.sendAsync(
                 request.timeout(Duration.ofSeconds(5)).build(),
                 HttpResponse.BodyHandlers.ofString())

@@ -36,7 +36,7 @@ final class WrittenFleet {
       writer.write();
     }
     ScheduledExecutorService scrapes = Executors.newSingleThreadScheduledExecutor();
-    var unused = scrapes.scheduleWithFixedDelay(this::scrape, 0, 1, TimeUnit.SECONDS);
+    var _ = scrapes.scheduleWithFixedDelay(this::scrape, 0, 1, TimeUnit.SECONDS);
     scene.own(scrapes::shutdownNow);
   }
 

@@ -1,5 +1,6 @@
 package io.productify.bench.quality;
 
+import com.google.errorprone.annotations.FormatMethod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,7 @@ public final class ForecastBench {
         replayed.add(trace.get());
         System.err.printf(
             "\r%d of %d traces, newest %s    ",
-            replayed.size(), traces.size(), replayed.get(replayed.size() - 1).trace().name());
+            replayed.size(), traces.size(), replayed.getLast().trace().name());
       }
       System.err.println();
       return replayed;
@@ -147,6 +148,7 @@ public final class ForecastBench {
     return String.format(Locale.ROOT, "%6.3f | %8.3f | %5.3f", ours, theirs, ours / theirs);
   }
 
+  @FormatMethod
   private static void line(String format, Object... values) {
     System.out.println(String.format(Locale.ROOT, format, values));
   }

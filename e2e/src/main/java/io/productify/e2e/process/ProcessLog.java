@@ -94,7 +94,7 @@ public final class ProcessLog {
 
   /** Waits until the process has closed its output, so that every line is here. */
   void awaitEnd(Duration limit) {
-    var unused = await(mark(), limit, line -> false);
+    var _ = await(mark(), limit, line -> false);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.productify.e2e.soak;
 
+import com.google.errorprone.annotations.FormatMethod;
 import io.productify.e2e.soak.Fault.Impact;
 import java.io.PrintStream;
 import java.util.EnumMap;
@@ -142,6 +143,7 @@ final class Journal {
     out.flush();
   }
 
+  @FormatMethod
   void line(String format, Object... values) {
     out.printf(
         Locale.ROOT, "second %4.0f  %s%n", clock.now(), String.format(Locale.ROOT, format, values));

@@ -159,7 +159,7 @@ final class PrometheusProxy implements AutoCloseable {
               answer -> answer,
               CompletableFuture.delayedExecutor(SLOW_MILLIS, TimeUnit.MILLISECONDS));
     }
-    var unused =
+    var _ =
         asked
             .thenApply(answer -> spoilt(now, answer, query))
             .exceptionally(gone -> new Reply(BAD_GATEWAY, PAGE))

@@ -72,7 +72,7 @@ final class Questions {
     long count = stand.cluster.desired(app.group());
     boolean inDoubt = journal.inDoubtFor() > LAST_TRUTH_SECONDS;
     Asked question = new Asked(app, count, inDoubt, stand.workload.now());
-    var unused =
+    var _ =
         http.sendAsync(stand.question(app), BodyHandlers.ofString())
             .whenComplete((answer, failure) -> judge(question, answer, failure));
   }
@@ -164,7 +164,7 @@ final class Questions {
   private boolean isLogged(Application app, List<String> decisions) {
     return log("app=" + app.name() + "&limit=20")
         .findValuesAsText("decision_id")
-        .contains(decisions.get(decisions.size() - 1));
+        .contains(decisions.getLast());
   }
 
   /** Reads the decision log; empty while it cannot be read. */

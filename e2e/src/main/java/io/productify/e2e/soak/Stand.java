@@ -90,7 +90,7 @@ final class Stand implements AutoCloseable {
 
   /** Repeats a task. An exception in it is a failure, because it checks nothing any more. */
   final void each(Duration pause, Runnable task) {
-    var unused =
+    var _ =
         threads.scheduleWithFixedDelay(
             () -> {
               try {

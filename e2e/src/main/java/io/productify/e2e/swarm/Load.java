@@ -41,7 +41,7 @@ final class Load implements AutoCloseable {
     List<String> known = addresses;
     for (due += known.isEmpty() ? 0 : requestsPerSecond / TICKS_PER_SECOND; due >= 1; due--) {
       URI url = URI.create(known.get(sent++ % known.size()) + path);
-      var unused =
+      var _ =
           client.sendAsync(
               HttpRequest.newBuilder(url).timeout(Duration.ofSeconds(2)).build(),
               HttpResponse.BodyHandlers.discarding());

@@ -209,7 +209,7 @@ class CompositionTest {
         Matcher copied = COPIED_FROM_BUILD.matcher(text);
         assertThat(copied.find()).as(file + " copies from its build").isTrue();
         if (copied.group(1).equals(BUNDLE)) {
-          // Made on request alone, and only by a JDK with jmods: the image's build asks and looks.
+          // Made on request alone: the image's build asks and looks.
           assertThat(text).contains(" -Pbundle ", "test -x " + BUNDLE + "/runtime/bin/java");
         } else {
           assertThat(parts.home().resolve(copied.group(1))).exists();

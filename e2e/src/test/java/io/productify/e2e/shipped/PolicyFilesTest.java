@@ -51,7 +51,7 @@ class PolicyFilesTest {
   private Scene scene;
 
   /** A policy, the group that it scales, and the count that runs. */
-  private record Shipped(String name, GroupId group, long count) {}
+  record Shipped(String name, GroupId group, long count) {}
 
   /** The policies that a shipped job has, too. */
   static List<Shipped> ofJobs() {

@@ -17,6 +17,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each built program starts by its launcher, and does what it can without a server. */
 @Tag("quick")
@@ -47,10 +49,14 @@ class SmokeTest {
     assertThat(action.count()).isGreaterThanOrEqualTo(5);
   }
 
-  @Test
-  void aCommandFindsItsSettingsWhereTheServiceDoes() {
+  @ParameterizedTest
+  @CsvSource({
+    "own.properties, %prod.optimizer.prometheus-url=http://ADDRESS",
+    "own.yaml, optimizer: {prometheus-url: \"http://ADDRESS\"}"
+  })
+  void aCommandFindsItsSettingsWhereTheServiceDoes(String name, String text) {
     String closed = "127.0.0.1:" + FreePorts.next();
-    Path file = scene.write("own.properties", "%prod.optimizer.prometheus-url=http://" + closed);
+    Path file = scene.write(name, text.replace("ADDRESS", closed));
 
     String said =
         run(PARTS.optimizer(), Map.of("QUARKUS_CONFIG_LOCATIONS", file.toString()), "doctor");

@@ -179,7 +179,7 @@ final class Kafka implements Broker {
     return new Client() {
       @Override
       public void publish(long item) {
-        var unused = producer.send(new ProducerRecord<>(QUEUE, item, item));
+        var _ = producer.send(new ProducerRecord<>(QUEUE, item, item));
       }
 
       @Override

@@ -75,7 +75,7 @@ class NodesTest {
     OptimizerService optimizer = swarm.optimizer(settings);
     clock.advance(Duration.ofDays(1).minusMinutes(20));
     ScheduledExecutorService ticks = Executors.newSingleThreadScheduledExecutor();
-    var unused =
+    var _ =
         ticks.scheduleAtFixedRate(
             () -> clock.advance(Duration.ofSeconds(1)), 0, 1, TimeUnit.SECONDS);
     SCENE.own(ticks::shutdown);

@@ -28,7 +28,7 @@ final class ScalingGroup {
   }
 
   synchronized void shrink() {
-    delete.accept(members.remove(0));
+    delete.accept(members.removeFirst());
   }
 
   /**

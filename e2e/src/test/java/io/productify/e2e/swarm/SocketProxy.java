@@ -29,8 +29,7 @@ final class SocketProxy implements AutoCloseable {
     server =
         ServerSocketChannel.open()
             .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-    var unused =
-        threads.submit(() -> accept(UnixDomainSocketAddress.of(URI.create(host).getPath())));
+    var _ = threads.submit(() -> accept(UnixDomainSocketAddress.of(URI.create(host).getPath())));
   }
 
   private boolean accept(UnixDomainSocketAddress socket) throws IOException {
@@ -40,7 +39,7 @@ final class SocketProxy implements AutoCloseable {
         caller.close();
       } else {
         SocketChannel docker = SocketChannel.open(socket);
-        var unused =
+        var _ =
             List.of(
                 threads.submit(() -> copy(caller, docker)),
                 threads.submit(() -> copy(docker, caller)));

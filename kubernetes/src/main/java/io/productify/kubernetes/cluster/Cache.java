@@ -92,7 +92,7 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
                 new ResourceDefinitionContext.Builder()
                     .withGroup(parts.size() == 3 ? parts.get(0) : "")
                     .withVersion(parts.get(parts.size() - 2))
-                    .withPlural(parts.get(parts.size() - 1))
+                    .withPlural(parts.getLast())
                     .build())
             .inAnyNamespace()
             .withLimit(PAGE)
@@ -124,7 +124,7 @@ final class Cache<T> extends BasicItemStore<GenericKubernetesResource> {
     }
     try {
       requireServed(kind);
-      var unused = start(kind).whenComplete((done, failure) -> ended.complete(null));
+      var _ = start(kind).whenComplete((done, failure) -> ended.complete(null));
       unread = Optional.empty();
       log.mended(kind);
     } catch (Failure failure) {

@@ -3,7 +3,7 @@
 
 import { figure, html, percent, rate } from './format.js';
 
-/** @typedef {{ used: number, request: number, percent?: number, idle_percent: number, ceiling_percent: number, ceiling_basis: keyof BASIS }} Cpu */
+/** @typedef {{ used: number, request: number, percent?: number, idle_percent: number, ceiling_percent: number, ceiling_basis: keyof typeof BASIS }} Cpu */
 
 const BASIS = {
   typed: 'as max_cpu_utilization says',

@@ -3,7 +3,7 @@
 
 import { duration, figure, html, number, rate } from './format.js';
 
-/** @typedef {{ backlog: number, wait_seconds: number, max_wait_seconds: number, partitions: number, capacity_basis: keyof BASIS }} Queue */
+/** @typedef {{ backlog: number, wait_seconds: number, max_wait_seconds: number, partitions: number, capacity_basis: keyof typeof BASIS }} Queue */
 
 const BASIS = {
   typed: 'as configured in the policy',

@@ -128,7 +128,7 @@ public final class HttpNomad implements NomadApi {
     headers.forEach((name, value) -> request.append(name + ": " + value + "\r\n"));
     SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
     CompletableFuture<Duration> timer = OptimizerConnection.systemTimer(LIMIT);
-    var unused = timer.thenRun(() -> close(channel));
+    var _ = timer.thenRun(() -> close(channel));
     try {
       channel.connect(UnixDomainSocketAddress.of(address.substring(SOCKET.length())));
       Channels.newOutputStream(channel).write((request + "\r\n").getBytes(StandardCharsets.UTF_8));

@@ -96,7 +96,7 @@ public final class CheckStates {
             : CompletableFuture.completedFuture(request).thenCompose(optimizer::request);
     CompletableFuture<PlanReply> answer = promise.copy();
     Duration deadline = request.config().planning().runDeadline();
-    var unused =
+    var _ =
         reply
             .exceptionally(Failed::of)
             .thenAccept(given -> {

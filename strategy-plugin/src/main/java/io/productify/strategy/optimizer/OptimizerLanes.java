@@ -83,7 +83,7 @@ public final class OptimizerLanes {
       if (waiting >= WAITING_EACH || (lane == null && lanes.size() >= LANES)) {
         return CompletableFuture.completedFuture(TOO_MANY);
       }
-      lanes.computeIfAbsent(address, unused -> new Lane()).add(entry, overtaken.remove(check));
+      lanes.computeIfAbsent(address, _ -> new Lane()).add(entry, overtaken.remove(check));
     }
     startRequests();
     if (isWaiting(address, entry)) {
@@ -150,7 +150,7 @@ public final class OptimizerLanes {
   }
 
   private void start(Lane lane, Entry entry) {
-    var unused =
+    var _ =
         CompletableFuture.completedFuture((Executor) lane)
             .thenCompose(entry.exchange())
             .exceptionally(Failed::of)

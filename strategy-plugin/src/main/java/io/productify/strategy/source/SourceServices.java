@@ -68,7 +68,7 @@ public final class SourceServices {
   private void take(SetConfigRequest request) throws InvalidConfigException {
     SourceConfig config = SourceConfig.parse(request.getConfigMap());
     Consumer<String> warn =
-        unused ->
+        _ ->
             log.log(Level.WARN, "the previous certificates stay in use: " + CERTIFICATES, Map.of());
     try {
       prometheus =
@@ -126,7 +126,7 @@ public final class SourceServices {
       }
       Instant from = instant(request.getTimeRange().getFrom());
       Instant to = instant(request.getTimeRange().getTo());
-      var unused =
+      var _ =
           client
               .query(request.getQuery(), from, to)
               .thenApply(SourceServices::response)

@@ -220,6 +220,6 @@ final class AgentStandIn implements AutoCloseable {
     channels.forEach(ManagedChannel::shutdownNow);
     process.toHandle().destroy();
     process.onExit().completeOnTimeout(process, 5, TimeUnit.SECONDS).join().destroyForcibly();
-    var unused = events.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var _ = events.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 }

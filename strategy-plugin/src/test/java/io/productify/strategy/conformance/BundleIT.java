@@ -111,7 +111,7 @@ class BundleIT {
   void hasNoJavaToFallBackToThere() throws Exception {
     assertThat(whyItDoesNotStart(AgentStandIn.LAUNCHER))
         .isEqualTo(
-            "productify-scaler: needs Java 17 or newer: set JAVA_HOME or put java on the PATH\n");
+            "productify-scaler: needs Java 25 or newer: set JAVA_HOME or put java on the PATH\n");
   }
 
   @Test
@@ -129,7 +129,7 @@ class BundleIT {
 
     assertThat(whyItDoesNotStart(launcher))
         .isEqualTo(
-            "productify-scaler: needs Java 17 or newer, but runtime/bin/java is version 11\n");
+            "productify-scaler: needs Java 25 or newer, but runtime/bin/java is version 11\n");
   }
 
   /** As on Alpine, where a program for glibc finds no loader. */

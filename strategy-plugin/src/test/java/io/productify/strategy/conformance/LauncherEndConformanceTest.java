@@ -92,7 +92,7 @@ class LauncherEndConformanceTest {
     Await.until("the end of its directory", () -> !Files.exists(directory));
   }
 
-  private enum JvmState {
+  enum JvmState {
     WELL,
     STOPPED,
     DOWN

@@ -95,7 +95,7 @@ class LauncherRestartConformanceTest {
   }
 
   private static void configure(AgentStandIn agent, StubOptimizer optimizer, String token) {
-    var unused =
+    var _ =
         agent
             .base()
             .setConfig(
@@ -129,7 +129,7 @@ class LauncherRestartConformanceTest {
     try (StubOptimizer optimizer = StubOptimizer.answering(200, PLAN);
         AgentStandIn agent =
             AgentStandIn.start(AgentStandIn.LAUNCHER, Map.of("OPTIMIZER_URL", optimizer.url()))) {
-      var unused =
+      var _ =
           agent
               .base()
               .setConfig(

@@ -60,7 +60,7 @@ class LauncherStartConformanceTest {
   @ParameterizedTest
   @CsvSource({
     "PLUGIN_UNIX_SOCKET_DIR,cannot make a directory for its socket in /nowhere",
-    "JAVA_HOME,'needs Java 17 or newer, but JAVA_HOME=/nowhere has no bin/java'"
+    "JAVA_HOME,'needs Java 25 or newer, but JAVA_HOME=/nowhere has no bin/java'"
   })
   void saysWhichDirectoryIsMissing(String key, String why) throws Exception {
     Process process = AgentStandIn.process(AgentStandIn.LAUNCHER, Map.of(key, "/nowhere"));

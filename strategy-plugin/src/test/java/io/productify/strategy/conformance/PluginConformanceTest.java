@@ -478,7 +478,7 @@ class PluginConformanceTest {
       var base =
           BasePluginServiceGrpc.newBlockingStub(agent.connect())
               .withDeadlineAfter(Await.LIMIT_SECONDS, TimeUnit.SECONDS);
-      var unused = base.setConfig(configs.get(0));
+      var _ = base.setConfig(configs.get(0));
       AtomicBoolean reloading = new AtomicBoolean(true);
       ConcurrentLinkedQueue<ScalingAction> answers = new ConcurrentLinkedQueue<>();
       List<CompletableFuture<Void>> evaluating = new ArrayList<>();

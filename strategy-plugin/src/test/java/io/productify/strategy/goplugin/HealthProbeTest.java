@@ -56,7 +56,7 @@ class HealthProbeTest {
     Files.deleteIfExists(directory.resolve("s"));
     Files.delete(directory);
     calls.shutdownNow();
-    var unused = events.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    var _ = events.shutdownGracefully(0, 1, TimeUnit.SECONDS);
   }
 
   private PluginServer start(BindableService... services) throws HandshakeException {
@@ -99,7 +99,7 @@ class HealthProbeTest {
             .build();
     try {
       for (int i = 0; i < CALL_THREADS; i++) {
-        var unused =
+        var _ =
             BasePluginServiceGrpc.newFutureStub(channel)
                 .pluginInfo(PluginInfoRequest.getDefaultInstance());
       }

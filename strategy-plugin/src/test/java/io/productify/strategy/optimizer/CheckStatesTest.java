@@ -88,7 +88,7 @@ class CheckStatesTest {
 
   @Test
   void aPlanThatMissesItsDeadlineServesUntilTheNextEvaluationHasANewOne() {
-    var unused = ask(web);
+    var _ = ask(web);
     now.addAndGet(TimeUnit.SECONDS.toNanos(5));
     sent.get(0).complete(new Planned(plan(15, 3)));
 

@@ -167,7 +167,7 @@ public final class ApplicationRegistry {
         removed.add(entry);
       }
     }
-    return removed;
+    return List.copyOf(removed);
   }
 
   private void commit(

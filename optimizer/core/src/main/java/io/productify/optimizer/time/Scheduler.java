@@ -35,7 +35,7 @@ public interface Scheduler extends InstantSource {
    */
   default <T> CompletableFuture<T> within(Duration limit, CompletableFuture<T> future) {
     Timer timer = schedule(limit, () -> future.completeExceptionally(new TimeoutException()));
-    var unused = future.whenComplete((value, failure) -> timer.cancel());
+    var _ = future.whenComplete((value, failure) -> timer.cancel());
     return future;
   }
 }

@@ -1,5 +1,6 @@
 package io.productify.optimizer.demo;
 
+import java.io.Console;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -61,10 +62,8 @@ final class Terminal {
     return colours && width >= RICH_WIDTH;
   }
 
-  /** Java 17 cannot tell: {@code test} and {@code stty} can. */
   private static boolean outputIsTerminal() {
-    ProcessBuilder probe = new ProcessBuilder("test", "-t", "1");
-    return run(probe.redirectOutput(ProcessBuilder.Redirect.INHERIT)).isPresent();
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
   }
 
   private static Optional<Integer> columns() {

@@ -1,7 +1,7 @@
 package io.productify.optimizer.tls;
 
-import io.quarkus.tls.runtime.KeyStoreAndKeyCertOptions;
-import io.quarkus.tls.runtime.TrustStoreAndTrustOptions;
+import io.quarkus.tls.KeyStoreAndKeyCertOptions;
+import io.quarkus.tls.TrustStoreAndTrustOptions;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;

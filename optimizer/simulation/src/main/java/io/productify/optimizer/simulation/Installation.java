@@ -117,7 +117,7 @@ public final class Installation {
                 scheduler),
             (read, fit) -> {
               CompletableFuture<LoadWindow> load = read.get();
-              var unused = load.whenComplete((window, failure) -> fit.accept(load));
+              var _ = load.whenComplete((window, failure) -> fit.accept(load));
             });
   }
 

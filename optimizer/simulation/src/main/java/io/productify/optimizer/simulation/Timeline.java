@@ -66,7 +66,7 @@ public final class Timeline {
   }
 
   public int lastCount() {
-    return steps.get(steps.size() - 1).desired();
+    return steps.getLast().desired();
   }
 
   public Decision lastDecision() {

@@ -61,7 +61,7 @@ public abstract class Tool implements Callable<Integer> {
    */
   public static void nameUnusedVariables(ParseResult parsed, Set<String> environment) {
     List<CommandLine> commands = parsed.asCommandLineList();
-    CommandLine last = commands.get(commands.size() - 1);
+    CommandLine last = commands.getLast();
     List<String> unused = UsedKeys.unused(environment);
     if (last.getCommand() instanceof Tool tool
         && !tool.takesTheServicesEnvironment()

@@ -507,7 +507,7 @@ class RealStoreRulesTest {
             .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(HttpRequest.BodyPublishers.ofString(form))
             .build();
-    var unused =
+    var _ =
         http.sendAsync(passed, HttpResponse.BodyHandlers.ofString())
             .thenAccept(response -> {
               sent.add(

@@ -81,7 +81,7 @@ public final class ReloadedFiles<T> implements Supplier<T> {
 
   /** Tells whether the present content of the files is not in use. */
   public synchronized boolean isRefused() {
-    var unused = get();
+    var _ = get();
     return refused;
   }
 }

@@ -28,7 +28,7 @@ final class BackgroundParts {
 
   /** Starts to read, unless the load is being read so already. */
   void start(Load load, TimeGrid older, BiFunction<QueryApi, TimeGrid, Uni<?>> readPart) {
-    var unused = read(load, older, PART_POINTS, readPart);
+    var _ = read(load, older, PART_POINTS, readPart);
   }
 
   /**

@@ -64,7 +64,7 @@ final class PromQl {
         texts.add(next);
         bytes = bytesOf(next);
       } else {
-        texts.add(texts.remove(texts.size() - 1) + OR + next);
+        texts.add(texts.removeLast() + OR + next);
       }
     }
     return texts;

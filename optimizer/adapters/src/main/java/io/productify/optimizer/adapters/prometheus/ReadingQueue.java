@@ -84,7 +84,7 @@ final class ReadingQueue {
       running += places;
     }
     CompletableFuture<T> done = new CompletableFuture<>();
-    var unused =
+    var _ =
         work.whenComplete((result, failure) -> {
           if (failure == null) {
             done.complete(result);

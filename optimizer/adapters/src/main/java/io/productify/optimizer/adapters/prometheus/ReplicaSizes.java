@@ -99,7 +99,7 @@ record ReplicaSizes(List<Double> cpuMhz, List<Double> memoryBytes, List<String> 
   }
 
   private static boolean differ(List<Double> sizes) {
-    return !sizes.isEmpty() && sizes.get(sizes.size() - 1) > (1 + TOLERANCE) * sizes.get(0);
+    return !sizes.isEmpty() && sizes.getLast() > (1 + TOLERANCE) * sizes.get(0);
   }
 
   /** Returns why the size may be that of another job; empty if only one job has such series. */

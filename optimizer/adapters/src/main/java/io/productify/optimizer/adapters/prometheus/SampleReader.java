@@ -162,10 +162,10 @@ final class SampleReader {
         parts.add(new Part(new ArrayList<>(), whole.wanted(), whole.jumps()));
         filled = 0;
       }
-      parts.get(parts.size() - 1).loads().add(load);
+      parts.getLast().loads().add(load);
       filled += bytes;
     }
-    return parts;
+    return List.copyOf(parts);
   }
 
   private Known known(Load load) {

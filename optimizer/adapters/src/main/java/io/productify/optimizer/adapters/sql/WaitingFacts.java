@@ -46,7 +46,7 @@ final class WaitingFacts {
       Waiting next = new Waiting(known, new CompletableFuture<>());
       Waiting before = alike.put(key, next);
       if (before != null) {
-        var unused = next.written().thenAccept(before.written()::complete);
+        var _ = next.written().thenAccept(before.written()::complete);
       }
     }
   }

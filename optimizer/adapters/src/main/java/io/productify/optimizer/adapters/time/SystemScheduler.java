@@ -42,7 +42,7 @@ public record SystemScheduler(InstantSource wallClock) implements Scheduler {
     CompletableFuture<Boolean> timer =
         new CompletableFuture<Boolean>()
             .completeOnTimeout(true, delay.toNanos(), TimeUnit.NANOSECONDS);
-    var unused =
+    var _ =
         timer.thenAccept(due -> {
           if (due) {
             THREADS.execute(task);

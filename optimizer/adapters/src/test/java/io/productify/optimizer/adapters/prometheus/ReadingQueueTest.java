@@ -31,7 +31,7 @@ class ReadingQueueTest {
   @Test
   void limitsTheNumberOfConcurrentReadings() {
     ReadingQueue queue = new ReadingQueue(2, 60_000, new VirtualScheduler(Instant.EPOCH));
-    var unused = List.of(read(queue), read(queue), read(queue), read(queue));
+    var _ = List.of(read(queue), read(queue), read(queue), read(queue));
     assertThat(begun).hasSize(2);
 
     begun.get(0).complete("a window");
@@ -44,7 +44,7 @@ class ReadingQueueTest {
   @Test
   void occupiedPlacesAreFreeOnlyAfterTheResultIsPassedOn() {
     ReadingQueue queue = new ReadingQueue(2, 60_000, new VirtualScheduler(Instant.EPOCH));
-    var unused = List.of(read(queue), read(queue), read(queue), read(queue), read(queue));
+    var _ = List.of(read(queue), read(queue), read(queue), read(queue), read(queue));
     CompletableFuture<String> batch = new CompletableFuture<>();
     var begunByThen = queue.occupy(3, batch).thenApply(result -> begun.size());
 
@@ -68,7 +68,7 @@ class ReadingQueueTest {
 
     begun.get(0).complete("a window");
     assertThat(first).isCompletedWithValue("a window");
-    var unused = read(queue);
+    var _ = read(queue);
     assertThat(begun).hasSize(2);
   }
 

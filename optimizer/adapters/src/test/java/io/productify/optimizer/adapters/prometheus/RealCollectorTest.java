@@ -82,8 +82,7 @@ class RealCollectorTest {
       long begin = System.nanoTime();
       ScheduledExecutorService client = Executors.newSingleThreadScheduledExecutor();
       try {
-        var unused =
-            client.scheduleWithFixedDelay(() -> catchUp(begin), 0, 100, TimeUnit.MILLISECONDS);
+        var _ = client.scheduleWithFixedDelay(() -> catchUp(begin), 0, 100, TimeUnit.MILLISECONDS);
         RealPrometheus.await(
             "two flushes in a row are read as they were sent", () -> isSteady(vertx, settings));
       } finally {

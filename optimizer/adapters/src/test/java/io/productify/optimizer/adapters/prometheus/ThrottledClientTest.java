@@ -55,7 +55,7 @@ class ThrottledClientTest {
     QueryApi client = client(200, 0);
     scheduler.advanceTo(Instant.ofEpochSecond(10));
 
-    scheduler.await(CompletableFuture.allOf(ask(client), ask(client), ask(client)));
+    List.of(ask(client), ask(client), ask(client)).forEach(scheduler::await);
 
     assertThat(sentMillis).containsExactly(10_000L, 10_250L, 10_500L);
   }

@@ -32,7 +32,7 @@ record FirstVersion(Checkpoint document) {
     if (waiting.isEmpty()) {
       return open;
     }
-    Shortage shortage = open.isOpen() ? open : trialOf(waiting.get(waiting.size() - 1));
+    Shortage shortage = open.isOpen() ? open : trialOf(waiting.getLast());
     for (double[] row : waiting) {
       double refused = row[1] * row[9];
       shortage =

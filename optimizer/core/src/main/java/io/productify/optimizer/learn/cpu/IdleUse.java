@@ -116,7 +116,7 @@ public final class IdleUse {
 
   /** The error has the noise of both means, and what a trend beside the change would add. */
   private Optional<Jump> jump(List<Plateau> earlier, Plateau after) {
-    Plateau before = earlier.get(earlier.size() - 1);
+    Plateau before = earlier.getLast();
     int step = cpu.grid().stepSeconds();
     double added = after.count - before.count;
     if (added == 0 || (after.from - before.until) * step > LONGEST_CHANGE_SECONDS) {

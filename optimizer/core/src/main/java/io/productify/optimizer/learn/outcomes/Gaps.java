@@ -36,7 +36,7 @@ record Gaps(List<Gap> spans, boolean readable, int attempts) {
     if (spans.isEmpty() || !readable) {
       return Optional.empty();
     }
-    Gap newest = spans.get(spans.size() - 1);
+    Gap newest = spans.getLast();
     return Optional.of(
             new Outcomes.Span(
                 (int) Math.min(PIECE_SECONDS, newest.until() - newest.from()),
@@ -61,7 +61,7 @@ record Gaps(List<Gap> spans, boolean readable, int attempts) {
   Gaps read(Optional<Outcomes.Span> asked, Gap skipped, long oldest) {
     List<Gap> all = new ArrayList<>(spans);
     asked.ifPresent(piece -> {
-      Gap newest = all.remove(all.size() - 1);
+      Gap newest = all.removeLast();
       all.add(new Gap(newest.from(), newest.until() - piece.seconds()));
     });
     all.add(skipped);

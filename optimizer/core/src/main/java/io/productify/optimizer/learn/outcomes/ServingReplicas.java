@@ -29,7 +29,7 @@ public record ServingReplicas(List<Count> counts, Rollout rollout) {
   public ServingReplicas with(int replicas, long epochSecond, int spanSeconds) {
     List<Count> all = new ArrayList<>(counts);
     all.removeIf(count -> count.sinceEpochSecond() > epochSecond);
-    if (all.isEmpty() || all.get(all.size() - 1).replicas() != replicas) {
+    if (all.isEmpty() || all.getLast().replicas() != replicas) {
       all.add(new Count(replicas, epochSecond));
     }
     return new ServingReplicas(all, rollout).since(epochSecond - spanSeconds);

@@ -192,7 +192,7 @@ public final class Partitions {
     lines.stream()
         .filter(line -> line.backlog().done(-seconds, 0) > 0)
         .forEach(line -> gone.remove(line.topic()));
-    return gone;
+    return Set.copyOf(gone);
   }
 
   private static boolean standsStill(Line line, int seconds) {

@@ -65,7 +65,7 @@ public record LoadImputation(
     if (counts.isEmpty()) {
       return List.of(new Count(replicas, end, end));
     }
-    if (counts.get(counts.size() - 1).replicas() == replicas) {
+    if (counts.getLast().replicas() == replicas) {
       return counts;
     }
     List<Count> all = new ArrayList<>(counts);

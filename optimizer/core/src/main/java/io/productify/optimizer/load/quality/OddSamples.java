@@ -25,6 +25,7 @@ final class OddSamples {
    *
    * @param samples at least 0, {@code NaN} where missing
    */
+  @SuppressWarnings("ReferenceEquality") // The array is copied only once.
   static double[] removed(double[] samples) {
     double[] kept = samples;
     double last = Double.NaN;

@@ -128,7 +128,7 @@ public final class ReadingRules {
     }
     double[] rates = window.column(Series.REQUEST_RATE).orElseThrow();
     double[] kept = OddSamples.removed(rates);
-    return kept == rates ? window : window.with(Series.REQUEST_RATE, kept);
+    return Arrays.equals(kept, rates) ? window : window.with(Series.REQUEST_RATE, kept);
   }
 
   /**

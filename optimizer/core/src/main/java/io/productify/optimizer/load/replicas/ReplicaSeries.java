@@ -58,7 +58,7 @@ public record ReplicaSeries(
   /** A replica at each point, and its age after the last. */
   record Life(ReplicaSeries series, List<Replica> points, Age age) {
     Replica newest() {
-      return points.get(points.size() - 1);
+      return points.getLast();
     }
 
     /** Tells whether it fails its readiness probe at a point, or has just stopped in its place. */

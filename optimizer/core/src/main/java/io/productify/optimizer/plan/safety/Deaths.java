@@ -104,7 +104,7 @@ public record Deaths(
     if (recent.isEmpty() || now.excused) {
       return next;
     }
-    Count last = recent.get(recent.size() - 1);
+    Count last = recent.getLast();
     boolean vanished =
         at - last.epochSecond() <= ORDER_SECONDS
             && now.running < Math.min(last.replicas(), Math.max(ordered.replicas(), now.asked));
@@ -143,7 +143,7 @@ public record Deaths(
 
   /** Only the first death of a cascade tells the rate. The counts after it are no scale-downs. */
   private Deaths died(List<Count> recent, long at, int min) {
-    Count last = recent.get(recent.size() - 1);
+    Count last = recent.getLast();
     List<Count> since =
         recent.stream()
             .filter(count -> count.epochSecond() > diedEpochSecond + ORDER_SECONDS)

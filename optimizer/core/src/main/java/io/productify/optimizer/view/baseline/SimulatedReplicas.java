@@ -69,7 +69,7 @@ public final class SimulatedReplicas {
   private void stop(int replicas) {
     int left = replicas;
     while (left > 0 && !orders.isEmpty()) {
-      Order newest = orders.remove(orders.size() - 1);
+      Order newest = orders.removeLast();
       int cancelled = Math.min(left, newest.replicas());
       left -= cancelled;
       if (cancelled < newest.replicas()) {

@@ -73,7 +73,7 @@ public record DecisionQuery(
         return new Page(found, Optional.empty());
       }
       List<DecisionSummary> shown = found.subList(0, query.limit());
-      DecisionSummary last = shown.get(shown.size() - 1);
+      DecisionSummary last = shown.getLast();
       return new Page(shown, Optional.of(new Place(last.stamp().now(), last.stamp().decisionId())));
     }
   }

@@ -73,9 +73,7 @@ final class Pods {
     runs++;
     return new Run(
         OWN_CLUSTER,
-        profile.keepsNames() && !removed.isEmpty()
-            ? removed.remove(removed.size() - 1).last.run.pod
-            : runs,
+        profile.keepsNames() && !removed.isEmpty() ? removed.removeLast().last.run.pod : runs,
         runs);
   }
 

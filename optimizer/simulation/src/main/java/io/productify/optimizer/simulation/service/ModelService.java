@@ -52,7 +52,7 @@ public final class ModelService implements SimulatedService {
   @Override
   public Traffic play(long epochSecond, int seconds, int ready) {
     while (serving.size() > ready) {
-      draining.add(serving.remove(serving.size() - 1));
+      draining.add(serving.removeLast());
     }
     while (serving.size() < ready) {
       serving.add(new ModelReplica(profile, counters, steps == 0 ? 0 : (double) epochSecond));

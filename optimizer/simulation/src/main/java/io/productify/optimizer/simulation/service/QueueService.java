@@ -244,7 +244,7 @@ public final class QueueService implements SimulatedService {
     Map<String, String> unread = Map.of("topic", "earlier", "partition", "0");
     all.add(new Exported("queue_backlog", unread, () -> unreadItems));
     all.add(new Exported("queue_done", unread, () -> 0 * unreadItems));
-    return all;
+    return List.copyOf(all);
   }
 
   @Override

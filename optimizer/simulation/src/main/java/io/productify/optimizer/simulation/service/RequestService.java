@@ -194,7 +194,7 @@ public final class RequestService implements SimulatedService {
 
   private void stopNewest(int replicas, double now, double dropSeconds) {
     for (int i = 0; i < replicas && !serving.isEmpty(); i++) {
-      stop(serving.remove(serving.size() - 1), now, dropSeconds);
+      stop(serving.removeLast(), now, dropSeconds);
     }
   }
 

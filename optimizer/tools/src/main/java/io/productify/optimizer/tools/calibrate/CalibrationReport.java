@@ -138,8 +138,6 @@ record CalibrationReport(
     text.append("  %s = %s\n".formatted(key, value));
   }
 
-  /** Escapes a string, with the templates of HCL, which begin with a dollar or percent sign. */
-
   /** Returns the document that {@code calibrate --json} prints. */
   Map<String, @Nullable Object> json() {
     Map<String, @Nullable Object> json = new LinkedHashMap<>();

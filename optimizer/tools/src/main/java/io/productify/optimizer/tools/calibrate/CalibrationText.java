@@ -2,6 +2,7 @@ package io.productify.optimizer.tools.calibrate;
 
 import static io.productify.optimizer.tools.output.TextTable.four;
 
+import com.google.errorprone.annotations.FormatMethod;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory.Usage;
@@ -181,6 +182,7 @@ record CalibrationText(CalibrationReport report) {
         + line("  advice: %s", estimate.advice());
   }
 
+  @FormatMethod
   private static String line(String format, Object... values) {
     return String.format(Locale.ROOT, format, values) + "\n";
   }

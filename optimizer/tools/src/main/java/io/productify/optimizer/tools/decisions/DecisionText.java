@@ -50,7 +50,7 @@ final class DecisionText {
         ? table.toString()
         : table
             + "there are older ones: ask with --to %s, or a larger --limit\n"
-                .formatted(decisions.get(decisions.size() - 1).time());
+                .formatted(decisions.getLast().time());
   }
 
   private static String counts(DecisionBody decision) {

@@ -58,7 +58,7 @@ record ResourceDiagnosis(
     if (!target.isCpu() && !sources.isQueue(load)) {
       saving.finding(asItsCallerNamesIt(), uses).ifPresent(findings::add);
     }
-    return findings;
+    return List.copyOf(findings);
   }
 
   private List<ResourceUse> read(Optional<String> matchers) {

@@ -143,6 +143,6 @@ final class CellRows {
     }
     throw new Mistake(
         "between line %d and line %d a quote stands within a cell: quote the whole cell, and double the quotes in it",
-        numbers.get(0), numbers.get(numbers.size() - 1));
+        numbers.get(0), numbers.getLast());
   }
 }

@@ -192,7 +192,7 @@ final class BudgetedPlan {
             .thenComparing(Label.CHEAPEST));
     List<Label> kept = new ArrayList<>();
     for (Label label : labels) {
-      if (kept.isEmpty() || !kept.get(kept.size() - 1).dominates(label)) {
+      if (kept.isEmpty() || !kept.getLast().dominates(label)) {
         kept.add(label);
       }
     }

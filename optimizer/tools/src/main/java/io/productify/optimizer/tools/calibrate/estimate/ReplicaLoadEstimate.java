@@ -62,7 +62,7 @@ final class ReplicaLoadEstimate {
     if (healthy.size() < LEAST_LEVELS || span(healthy) < LEAST_SPAN) {
       return constant(healthy);
     }
-    double busiest = healthy.get(healthy.size() - 1).utilization();
+    double busiest = healthy.getLast().utilization();
     boolean slowAbove = healthy.size() < levels.size();
     double at = slowAbove ? Math.min(targetLoad.utilization(), busiest) : targetLoad.utilization();
     if (at > FARTHEST * busiest) {
@@ -92,7 +92,7 @@ final class ReplicaLoadEstimate {
   }
 
   private static double span(List<LoadLevel> levels) {
-    return levels.get(levels.size() - 1).utilization() - levels.get(0).utilization();
+    return levels.getLast().utilization() - levels.get(0).utilization();
   }
 
   private Estimate<ReplicaLoad> constant(List<LoadLevel> healthy) {
@@ -114,7 +114,7 @@ final class ReplicaLoadEstimate {
         Locale.ROOT,
         "%.0f to %.0f %%",
         100 * levels.get(0).utilization(),
-        100 * levels.get(levels.size() - 1).utilization());
+        100 * levels.getLast().utilization());
   }
 
   private Estimate<ReplicaLoad> notBusy(double busiest) {
