@@ -123,11 +123,11 @@ public final class CallFailure extends Failure {
     Optional<String> tls =
         cause(fault, SSLException.class)
             .map(thrown -> String.valueOf(thrown.getMessage()))
-            .filter(message -> !message.startsWith("Remote host terminated"));
+            .filter(message -> !message.contains("Remote host terminated"));
     if (tls.isPresent()) {
       return new CallFailure(
           Kind.TLS,
-          tls.get().startsWith("Received fatal alert")
+          tls.get().contains("Received fatal alert")
               ? "optimizer did not accept the client's TLS certificate or protocol"
               : "optimizer's TLS certificate or protocol was not accepted");
     }

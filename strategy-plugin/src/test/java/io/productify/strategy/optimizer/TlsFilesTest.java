@@ -84,7 +84,7 @@ class TlsFilesTest {
     }
   }
 
-  // A server that refuses a client closes the connection, in both protocols.
+  // A server that refuses a client closes the connection, and its alert may not arrive before that.
   @ParameterizedTest
   @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
   void isRefusedWithoutACertificateOrWithOneTheServerDoesNotTrust(String protocol)
@@ -97,7 +97,9 @@ class TlsFilesTest {
       assertThat(List.of(none, other))
           .allSatisfy(reply ->
               assertThat(((Failed) reply).words())
-                  .isEqualTo("optimizer closed the connection without a response"));
+                  .isIn(
+                      "optimizer closed the connection without a response",
+                      "optimizer did not accept the client's TLS certificate or protocol"));
       assertThat(optimizer.requests()).isEmpty();
     }
   }
