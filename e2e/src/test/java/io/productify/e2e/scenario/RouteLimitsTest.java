@@ -40,8 +40,7 @@ class RouteLimitsTest {
 
   private static final String TOKEN = "of-this-test";
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final HttpClient CLIENT =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final HttpClient CLIENT = client();
   private static final Scene SCENE = new Scene(Parts.fromSystemProperties(), "route-limits");
 
   /** The size of a text, list or map for which the document states no limit. */
@@ -100,7 +99,11 @@ class RouteLimitsTest {
         assertHandled(send(method, target, small), name);
       }
     }
-    assertThat(send(method, path + "?" + "a".repeat(100_000), small).statusCode()).isEqualTo(414);
+    // Vert.x closes the connection after this answer, but does not announce it.
+    try (HttpClient once = client()) {
+      HttpRequest tooLong = request(method, path + "?" + "a".repeat(100_000), small);
+      assertThat(once.send(tooLong, BodyHandlers.discarding()).statusCode()).isEqualTo(414);
+    }
     if (!schema.isMissingNode()) {
       for (Large large : enlarged(schema, small, "")) {
         HttpResponse<String> answer = send(method, path, large.value());
@@ -122,18 +125,24 @@ class RouteLimitsTest {
 
   private static HttpResponse<String> send(String method, String target, JsonNode body)
       throws IOException, InterruptedException {
-    return CLIENT.send(
-        HttpRequest.newBuilder(URI.create(optimizer.address() + target))
-            .timeout(Await.LIMIT)
-            .header("Authorization", "Bearer " + TOKEN)
-            .header("Content-Type", "application/json")
-            .method(
-                method.toUpperCase(Locale.ROOT),
-                method.equals("get")
-                    ? BodyPublishers.noBody()
-                    : BodyPublishers.ofString(body.toString()))
-            .build(),
-        BodyHandlers.ofString());
+    return CLIENT.send(request(method, target, body), BodyHandlers.ofString());
+  }
+
+  private static HttpClient client() {
+    return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  }
+
+  private static HttpRequest request(String method, String target, JsonNode body) {
+    return HttpRequest.newBuilder(URI.create(optimizer.address() + target))
+        .timeout(Await.LIMIT)
+        .header("Authorization", "Bearer " + TOKEN)
+        .header("Content-Type", "application/json")
+        .method(
+            method.toUpperCase(Locale.ROOT),
+            method.equals("get")
+                ? BodyPublishers.noBody()
+                : BodyPublishers.ofString(body.toString()))
+        .build();
   }
 
   /** A value in which one field is at its limit, or just beyond. */

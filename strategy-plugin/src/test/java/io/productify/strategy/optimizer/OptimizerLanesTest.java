@@ -193,7 +193,21 @@ class OptimizerLanesTest {
     CountDownLatch gate = new CountDownLatch(1);
     CountDownLatch ran = new CountDownLatch(2 * OptimizerLanes.UNDER_WAY_EACH);
     List<CompletableFuture<PlanReply>> replies = new ArrayList<>();
-    replies.add(lanes.ask("blocks", CHECK, PATIENT, thread -> blockingOn(gate, thread)));
+    CountDownLatch stuck = new CountDownLatch(1);
+    replies.add(
+        lanes.ask(
+            "blocks",
+            CHECK,
+            PATIENT,
+            thread ->
+                blockingOn(
+                    gate,
+                    task ->
+                        thread.execute(() -> {
+                          stuck.countDown();
+                          task.run();
+                        }))));
+    assertThat(stuck.await(Await.LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
     for (int i = 0; i < 2 * OptimizerLanes.UNDER_WAY_EACH; i++) {
       replies.add(
           lanes.ask(
@@ -206,9 +220,7 @@ class OptimizerLanesTest {
               }));
     }
 
-    assertThat(replies)
-        .filteredOn(reply -> reply.isDone())
-        .hasSizeBetween(OptimizerLanes.UNDER_WAY_EACH - 1, OptimizerLanes.UNDER_WAY_EACH);
+    assertThat(replies).filteredOn(reply -> reply.isDone()).hasSize(OptimizerLanes.UNDER_WAY_EACH);
     gate.countDown();
     assertThat(ran.await(Await.LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
   }
