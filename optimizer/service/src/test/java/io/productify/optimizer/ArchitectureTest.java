@@ -64,6 +64,12 @@ class ArchitectureTest {
           "tls",
           "app");
 
+  private static final String PROMETHEUS = ROOT + "adapters.prometheus";
+
+  /** The parts of the Prometheus adapter, and then its entry points, in the same order. */
+  private static final List<String> PROMETHEUS_PARTS =
+      List.of(".promql", ".client", ".settings", ".queries", ".discovery", ".samples", ".signals", ".read", "");
+
   private static final String[] CORE = packages(LAYERS.subList(0, LAYERS.indexOf("adapters")));
 
   /** Beside the core, these calculate and do nothing else. */
@@ -197,6 +203,31 @@ class ArchitectureTest {
           .check(classes);
     }
   }
+
+  @ArchTest
+  static void thePartsOfThePrometheusAdapterDependInOneDirection(JavaClasses classes) {
+    List<String> parts = PROMETHEUS_PARTS.stream().map(PROMETHEUS::concat).toList();
+    for (int i = 0; i < parts.size(); i++) {
+      String[] allowed = parts.subList(0, i + 1).toArray(String[]::new);
+      noClasses()
+          .that()
+          .resideInAPackage(parts.get(i))
+          .should()
+          .dependOnClassesThat(resideInAPackage(PROMETHEUS + "..").and(resideOutsideOfPackages(allowed)))
+          .check(classes);
+    }
+  }
+
+  /** Others set the adapter up, and the simulation stands in for its client. */
+  @ArchTest
+  static final ArchRule THE_PROMETHEUS_ADAPTER_KEEPS_ITS_INNER_PARTS =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage(PROMETHEUS + "..")
+          .should()
+          .dependOnClassesThat(
+              resideInAPackage(PROMETHEUS + "..")
+                  .and(resideOutsideOfPackages(PROMETHEUS, PROMETHEUS + ".client", PROMETHEUS + ".settings")));
 
   /** A command may use what all share, but no other command. */
   @ArchTest

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.productify.optimizer.adapters.prometheus.LoadSourceFile;
+import io.productify.optimizer.adapters.prometheus.settings.LoadSourceFile;
 import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.plan.engine.policy.PolicyCatalog;
 import io.productify.optimizer.plan.engine.policy.PolicyField;

@@ -1,13 +1,13 @@
 package io.productify.optimizer.pipeline;
 
-import io.productify.optimizer.adapters.prometheus.Access;
-import io.productify.optimizer.adapters.prometheus.Endpoint;
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
-import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.RealPrometheus;
 import io.productify.optimizer.adapters.prometheus.RemoteWrite;
-import io.productify.optimizer.adapters.prometheus.SeriesSettings;
-import io.productify.optimizer.adapters.prometheus.WindowSettings;
+import io.productify.optimizer.adapters.prometheus.client.Access;
+import io.productify.optimizer.adapters.prometheus.client.Endpoint;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
+import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import io.productify.optimizer.forecast.HistoryMemory;
 import io.productify.optimizer.forecast.HistoryMemory.HistorySettings;
 import io.productify.optimizer.forecast.LocalCalendar;

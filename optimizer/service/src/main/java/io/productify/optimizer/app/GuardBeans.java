@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.productify.optimizer.adapters.nomad.NomadNodes;
 import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
-import io.productify.optimizer.adapters.prometheus.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.load.NodeSource;
 import io.productify.optimizer.load.SignalReading;
 import io.productify.optimizer.load.SignalSource;

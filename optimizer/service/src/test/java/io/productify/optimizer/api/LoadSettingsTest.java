@@ -2,7 +2,7 @@ package io.productify.optimizer.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.adapters.prometheus.SeriesSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.PluginSamples;
 import io.productify.optimizer.load.ScalingTarget;

@@ -1,8 +1,8 @@
 package io.productify.optimizer.simulation;
 
-import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
-import io.productify.optimizer.adapters.prometheus.QueryApi;
-import io.productify.optimizer.adapters.prometheus.WindowSettings;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.LocalCalendar;

@@ -1,7 +1,7 @@
 package io.productify.optimizer.simulation;
 
 import io.productify.control.Platform.OrderTiming;
-import io.productify.optimizer.adapters.prometheus.WindowSettings;
+import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.plan.engine.Engine;

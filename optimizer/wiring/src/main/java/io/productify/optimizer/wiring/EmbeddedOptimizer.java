@@ -1,10 +1,10 @@
 package io.productify.optimizer.wiring;
 
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
-import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
-import io.productify.optimizer.adapters.prometheus.QueryApi;
-import io.productify.optimizer.adapters.prometheus.SignalSettings;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.fit.FitListener;
 import io.productify.optimizer.forecast.fit.LoadForecaster;

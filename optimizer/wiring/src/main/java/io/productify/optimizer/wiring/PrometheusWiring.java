@@ -1,15 +1,15 @@
 package io.productify.optimizer.wiring;
 
 import io.productify.optimizer.adapters.http.Connection;
-import io.productify.optimizer.adapters.prometheus.Access;
-import io.productify.optimizer.adapters.prometheus.Endpoint;
-import io.productify.optimizer.adapters.prometheus.LoadSourceFile;
-import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
-import io.productify.optimizer.adapters.prometheus.ReadLimits;
-import io.productify.optimizer.adapters.prometheus.ResourceFile;
-import io.productify.optimizer.adapters.prometheus.SeriesSettings;
-import io.productify.optimizer.adapters.prometheus.SignalSettings;
-import io.productify.optimizer.adapters.prometheus.WindowSettings;
+import io.productify.optimizer.adapters.prometheus.client.Access;
+import io.productify.optimizer.adapters.prometheus.client.Endpoint;
+import io.productify.optimizer.adapters.prometheus.settings.LoadSourceFile;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.ReadLimits;
+import io.productify.optimizer.adapters.prometheus.settings.ResourceFile;
+import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
+import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import io.productify.optimizer.adapters.recorded.RecordedSettings;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.source.LoadSources;

@@ -5,7 +5,7 @@ import static io.productify.optimizer.wiring.TieredTable.code;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
-import io.productify.optimizer.adapters.prometheus.SignalSeries;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSeries;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.smallrye.config.WithDefault;

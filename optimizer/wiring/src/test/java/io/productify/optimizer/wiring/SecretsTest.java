@@ -3,7 +3,7 @@ package io.productify.optimizer.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.productify.optimizer.adapters.prometheus.Access;
+import io.productify.optimizer.adapters.prometheus.client.Access;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfig;

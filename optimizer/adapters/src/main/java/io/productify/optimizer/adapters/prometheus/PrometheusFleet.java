@@ -1,5 +1,28 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
+import io.productify.optimizer.adapters.prometheus.client.ThrottledClient;
+import io.productify.optimizer.adapters.prometheus.discovery.ConventionFinder;
+import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
+import io.productify.optimizer.adapters.prometheus.promql.Grouping;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.adapters.prometheus.queries.CpuQueries;
+import io.productify.optimizer.adapters.prometheus.queries.CpuSeries;
+import io.productify.optimizer.adapters.prometheus.queries.Load;
+import io.productify.optimizer.adapters.prometheus.queries.LoadQueries;
+import io.productify.optimizer.adapters.prometheus.queries.ModelQueries;
+import io.productify.optimizer.adapters.prometheus.queries.PoolQueries;
+import io.productify.optimizer.adapters.prometheus.queries.QueueQueries;
+import io.productify.optimizer.adapters.prometheus.queries.SourceQueries;
+import io.productify.optimizer.adapters.prometheus.read.HistoryReader;
+import io.productify.optimizer.adapters.prometheus.read.ReplicaReader;
+import io.productify.optimizer.adapters.prometheus.read.WindowReader;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.signals.ReplicaCounts;
+import io.productify.optimizer.adapters.prometheus.signals.SignalQueries;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.MetricsWindow;
@@ -91,7 +114,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   @Override
   public Workload.Spec spec(Workload workload, Instant at) {
     WorkloadQueries queries = new WorkloadQueries(workload, scope);
-    Load cpu = settings.assumedLoad(queries.cpu());
+    Load cpu = Load.assumed(settings, queries.cpu());
     ReplicaReader replicas = new ReplicaReader(1);
     MetricsWindow newest =
         awaited(
@@ -135,9 +158,9 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
       TimeGrid part = grid.part(from, Math.min(grid.length(), from + POINTS_PER_QUERY));
       Load load =
           target.isCpu()
-              ? settings.assumedLoad(target)
+              ? Load.assumed(settings, target)
               : awaited(
-                  ConventionFinder.within(client, settings.assumedLoad(target), part)
+                  ConventionFinder.within(client, Load.assumed(settings, target), part)
                       .flatMap(known -> rhythms.within(client, known, part)));
       parts.add(readOrSplit(load, queries, part));
     }
@@ -222,8 +245,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   private String cores(WorkloadQueries workload, int span) {
     return "%s * %s"
         .formatted(
-            settings
-                .assumedLoad(workload.cpu())
+            Load.assumed(settings, workload.cpu())
                 .queries(client.dialect())
                 .requestRate(cpuSpan(span)),
             coresPerUnit(workload));

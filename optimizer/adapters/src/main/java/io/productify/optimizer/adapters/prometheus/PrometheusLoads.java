@@ -1,5 +1,21 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
+import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
+import io.productify.optimizer.adapters.prometheus.promql.CounterRates;
+import io.productify.optimizer.adapters.prometheus.promql.Dialect;
+import io.productify.optimizer.adapters.prometheus.promql.Grouping;
+import io.productify.optimizer.adapters.prometheus.promql.NomadSeries;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.adapters.prometheus.promql.RateSpans;
+import io.productify.optimizer.adapters.prometheus.promql.ScrapeTargets;
+import io.productify.optimizer.adapters.prometheus.queries.FlushPeriod;
+import io.productify.optimizer.adapters.prometheus.queries.QueueExpressions;
+import io.productify.optimizer.adapters.prometheus.queries.RhythmQueries;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.Endings;
 import io.productify.optimizer.load.source.FoundLoad;

@@ -1,5 +1,14 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.adapters.prometheus.client.BackgroundClient;
+import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.discovery.DoubleScrapes;
+import io.productify.optimizer.adapters.prometheus.read.ApplicationReader;
+import io.productify.optimizer.adapters.prometheus.read.HistoryReader;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.load.HistorySource;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
@@ -23,7 +32,7 @@ import java.util.concurrent.Executor;
 /**
  * Reads windows and allocations from Prometheus, or from another server with its query API.
  *
- * <p>{@link FleetReader} reads the new samples of many applications at once. Without it, a reading
+ * <p>{@code FleetReader} reads the new samples of many applications at once. Without it, a reading
  * takes two queries: one for the load, and one for the allocations, the signals and the rhythm, as
  * far as they are needed. If one fails, the reading fails, unless the plan needs no allocations. If
  * one is answered only in part, the window is partial. Now and then a further one finds the
@@ -31,9 +40,6 @@ import java.util.concurrent.Executor;
  * stages complete on a Vert.x event loop.
  */
 public final class PrometheusMetricsSource implements MetricsSource, HistorySource, AutoCloseable {
-
-  /** With two queries each they use the 20 queries that Prometheus runs at once. */
-  static final int READINGS_AT_ONCE = 10;
 
   private final PrometheusSettings settings;
   private final QueryApi client;
@@ -62,7 +68,9 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
       QueryApi.Connector connector, PrometheusSettings settings, SignalSettings signalNames) {
     this.settings = settings;
     this.client = connector.open(settings.endpoint());
-    this.background = new BackgroundClient(connector, settings);
+    this.background =
+        new BackgroundClient(
+            connector, settings.endpoint(), settings.limits().backgroundTimeoutMs());
     this.applications = new ApplicationReader(client, background, settings, signalNames);
     this.histories = new HistoryReader(background, applications.rhythms());
     this.doubleScrapes = new DoubleScrapes(client, settings, connector.scheduler());

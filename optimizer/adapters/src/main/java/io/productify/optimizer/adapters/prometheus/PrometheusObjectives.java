@@ -1,5 +1,7 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.adapters.prometheus.settings.SignalSeries;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.ObjectiveSource;
 import io.productify.optimizer.load.ScalingTarget;

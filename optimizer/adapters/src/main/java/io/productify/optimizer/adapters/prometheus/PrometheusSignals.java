@@ -1,5 +1,22 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.adapters.prometheus.client.BackgroundClient;
+import io.productify.optimizer.adapters.prometheus.client.OnceLog;
+import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
+import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
+import io.productify.optimizer.adapters.prometheus.discovery.ConventionFinder;
+import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
+import io.productify.optimizer.adapters.prometheus.promql.Dialect;
+import io.productify.optimizer.adapters.prometheus.queries.Load;
+import io.productify.optimizer.adapters.prometheus.queries.RhythmQueries;
+import io.productify.optimizer.adapters.prometheus.queries.SlowShareQueries;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
+import io.productify.optimizer.adapters.prometheus.signals.NodeReader;
+import io.productify.optimizer.adapters.prometheus.signals.SignalQueries;
+import io.productify.optimizer.adapters.prometheus.signals.SignalReader;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.NodeSource;
@@ -28,7 +45,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
-import org.jboss.logging.Logger;
 
 /**
  * Reads signals, nodes and usage histories from Prometheus. One query reads all signals; if it
@@ -51,7 +67,7 @@ public final class PrometheusSignals
   private final ConventionFinder conventions;
   private final Duration soon;
   private final Scheduler scheduler;
-  private final OnceLog log = new OnceLog(Logger.getLogger(PrometheusSignals.class));
+  private final OnceLog log = new OnceLog(PrometheusSignals.class);
 
   /** Opens no connection yet. */
   public PrometheusSignals(
@@ -66,7 +82,9 @@ public final class PrometheusSignals
     this.settings = settings;
     this.prometheus = prometheus;
     this.client = connector.open(prometheus.endpoint());
-    this.background = new BackgroundClient(connector, prometheus);
+    this.background =
+        new BackgroundClient(
+            connector, prometheus.endpoint(), prometheus.limits().backgroundTimeoutMs());
     this.signals = new SignalReader(prometheus, settings);
     this.nodes = new NodeReader(client, settings);
     this.rhythms = new Rhythms(prometheus);
@@ -199,7 +217,7 @@ public final class PrometheusSignals
   private Uni<UsageHistory> history(
       ScalingTarget target, Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
     return background.run((slow, dialect) ->
-        ConventionFinder.within(slow, prometheus.assumedLoad(target), grid)
+        ConventionFinder.within(slow, Load.assumed(prometheus, target), grid)
             .flatMap(load -> rhythms.within(slow, load, grid))
             .flatMap(load ->
                 columns(

@@ -1,5 +1,8 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.Selector;
 import io.smallrye.mutiny.Uni;

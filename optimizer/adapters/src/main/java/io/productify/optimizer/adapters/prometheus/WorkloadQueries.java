@@ -1,5 +1,11 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
+import io.productify.optimizer.adapters.prometheus.promql.NomadSeries;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.adapters.prometheus.queries.CpuSeries;
+import io.productify.optimizer.adapters.prometheus.signals.ReplicaCounts;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricNames;
 import io.productify.optimizer.load.ScalingTarget;

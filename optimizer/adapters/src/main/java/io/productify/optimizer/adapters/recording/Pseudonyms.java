@@ -1,8 +1,8 @@
 package io.productify.optimizer.adapters.recording;
 
-import io.productify.optimizer.adapters.prometheus.LoadSourceFile;
-import io.productify.optimizer.adapters.prometheus.ResourceFile;
-import io.productify.optimizer.adapters.prometheus.ResourceSeries;
+import io.productify.optimizer.adapters.prometheus.settings.LoadSourceFile;
+import io.productify.optimizer.adapters.prometheus.settings.ResourceFile;
+import io.productify.optimizer.adapters.prometheus.settings.ResourceSeries;
 import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Orchestrator;

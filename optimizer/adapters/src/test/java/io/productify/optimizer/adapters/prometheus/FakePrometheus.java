@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** A stand-in for Prometheus that can misbehave. Answers every query with nothing until told. */
-final class FakePrometheus implements AutoCloseable {
+public final class FakePrometheus implements AutoCloseable {
 
   static final String RANGE = "/api/v1/query_range";
   static final String INSTANT = "/api/v1/query";
@@ -33,14 +33,14 @@ final class FakePrometheus implements AutoCloseable {
   private final List<String> load = new ArrayList<>();
   private final List<String> allocations = new ArrayList<>();
 
-  FakePrometheus(String prefix) {
+  public FakePrometheus(String prefix) {
     this.prefix = prefix;
     server.start();
     server.stubFor(get(urlPathEqualTo(prefix + RANGE)).willReturn(okJson(EMPTY_MATRIX)));
     server.stubFor(any(urlPathEqualTo(prefix + INSTANT)).willReturn(okJson(EMPTY_VECTOR)));
   }
 
-  String url() {
+  public String url() {
     return "http://127.0.0.1:" + server.port() + prefix;
   }
 
@@ -72,12 +72,12 @@ final class FakePrometheus implements AutoCloseable {
             .willReturn(okJson(answer("vector", allocations))));
   }
 
-  void everything(ResponseDefinitionBuilder answer) {
+  public void everything(ResponseDefinitionBuilder answer) {
     server.resetMappings();
     server.stubFor(any(anyUrl()).willReturn(answer));
   }
 
-  List<LoggedRequest> requests() {
+  public List<LoggedRequest> requests() {
     return server.findAll(WireMock.anyRequestedFor(anyUrl()));
   }
 
@@ -100,7 +100,7 @@ final class FakePrometheus implements AutoCloseable {
         .formatted(type, String.join(",", result));
   }
 
-  static ResponseDefinitionBuilder status(int code) {
+  public static ResponseDefinitionBuilder status(int code) {
     return aResponse().withStatus(code);
   }
 

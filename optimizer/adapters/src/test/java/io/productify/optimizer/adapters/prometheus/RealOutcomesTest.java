@@ -3,6 +3,12 @@ package io.productify.optimizer.adapters.prometheus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.adapters.prometheus.client.Access;
+import io.productify.optimizer.adapters.prometheus.client.Endpoint;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
+import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;

@@ -1,8 +1,8 @@
 package io.productify.optimizer.simulation.prometheus;
 
-import io.productify.optimizer.adapters.prometheus.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.QueryApi;
-import io.productify.optimizer.adapters.prometheus.SampleSeries;
+import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.TimeGrid;

@@ -1,6 +1,6 @@
 package io.productify.optimizer.tools.backtest;
 
-import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.recording.Recording;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;

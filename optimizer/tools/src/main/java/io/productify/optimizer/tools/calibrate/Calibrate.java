@@ -1,7 +1,7 @@
 package io.productify.optimizer.tools.calibrate;
 
-import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
-import io.productify.optimizer.adapters.prometheus.SignalSettings;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.ScalingTarget;

@@ -1,8 +1,8 @@
 package io.productify.optimizer.tools.doctor;
 
 import io.productify.optimizer.adapters.nomad.NomadPolicies;
-import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
-import io.productify.optimizer.adapters.prometheus.SignalSettings;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.fleet.ServiceLoads;
 import io.productify.optimizer.load.source.FoundLoad;

@@ -1,6 +1,6 @@
 package io.productify.optimizer.tools.doctor;
 
-import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsSource.ResourceQuery;
 import io.productify.optimizer.load.ResourceUse;

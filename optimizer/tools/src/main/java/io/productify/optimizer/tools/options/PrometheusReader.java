@@ -2,10 +2,10 @@ package io.productify.optimizer.tools.options;
 
 import io.productify.optimizer.adapters.prometheus.PrometheusLoads;
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
-import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.adapters.prometheus.ScrapedSetup;
-import io.productify.optimizer.adapters.prometheus.SignalSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.load.HistorySource;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;

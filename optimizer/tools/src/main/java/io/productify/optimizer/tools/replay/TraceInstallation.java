@@ -1,6 +1,6 @@
 package io.productify.optimizer.tools.replay;
 
-import io.productify.optimizer.adapters.prometheus.WindowSettings;
+import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.load.TimeGrid;

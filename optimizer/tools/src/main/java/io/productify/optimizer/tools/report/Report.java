@@ -1,8 +1,8 @@
 package io.productify.optimizer.tools.report;
 
 import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
-import io.productify.optimizer.adapters.prometheus.PrometheusSettings;
-import io.productify.optimizer.adapters.prometheus.QueryApi;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.simulation.InventedFleet;
 import io.productify.optimizer.tools.Tool;

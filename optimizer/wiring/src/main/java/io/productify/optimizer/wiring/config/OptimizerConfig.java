@@ -1,6 +1,6 @@
 package io.productify.optimizer.wiring.config;
 
-import io.productify.optimizer.adapters.prometheus.SignalSeries;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSeries;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.wiring.DecisionKeysReader;

@@ -1,0 +1,69 @@
+package io.productify.optimizer.adapters.prometheus.client;
+
+import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** The cause of a query's failure that decides what is asked next. */
+public final class QueryFailure extends RuntimeException {
+
+  /** The kinds of failure that need an answer of their own. */
+  enum Kind {
+    /** The store calls the query invalid. */
+    INVALID,
+    /** The store could not evaluate it, or its answer was too large. */
+    TOO_MUCH,
+    /** The store or a proxy has turned it down, as for its length or its method. */
+    TURNED_DOWN,
+    /** The store asks for fewer queries. */
+    BUSY
+  }
+
+  private final Kind kind;
+
+  QueryFailure(Kind kind) {
+    super(kind.name(), null, false, false);
+    this.kind = kind;
+  }
+
+  /** Returns the kind of a status; empty for one that says nothing of the query. */
+  static Optional<Kind> ofStatus(int status) {
+    return switch (status) {
+      case 400, 501 -> Optional.of(Kind.INVALID);
+      case 422 -> Optional.of(Kind.TOO_MUCH);
+      case 405, 413, 414, 431 -> Optional.of(Kind.TURNED_DOWN);
+      case 429 -> Optional.of(Kind.BUSY);
+      default -> Optional.empty();
+    };
+  }
+
+  private static Optional<Kind> kindOf(@Nullable Throwable failure) {
+    if (failure instanceof QueryFailure known) {
+      return Optional.of(known.kind);
+    }
+    return failure == null ? Optional.empty() : kindOf(failure.getCause());
+  }
+
+  public static boolean isLate(@Nullable Throwable failure) {
+    return failure != null && (failure instanceof TimeoutException || isLate(failure.getCause()));
+  }
+
+  static boolean isInvalid(Throwable failure) {
+    return kindOf(failure).equals(Optional.of(Kind.INVALID));
+  }
+
+  public static boolean isTooMuch(Throwable failure) {
+    return kindOf(failure).equals(Optional.of(Kind.TOO_MUCH));
+  }
+
+  public static boolean isBusy(Throwable failure) {
+    return kindOf(failure).equals(Optional.of(Kind.BUSY));
+  }
+
+  /**
+   * Tells whether the failure is about this query, so that a shorter or simpler one may succeed.
+   */
+  public static boolean isRefusal(Throwable failure) {
+    return kindOf(failure).filter(kind -> kind != Kind.BUSY).isPresent();
+  }
+}

@@ -1,0 +1,231 @@
+package io.productify.optimizer.adapters.prometheus.discovery;
+
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.promql.CounterRates;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.adapters.prometheus.queries.ListQuery;
+import io.productify.optimizer.adapters.prometheus.queries.Load;
+import io.productify.optimizer.adapters.prometheus.queries.LoadQueries;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
+import io.productify.optimizer.load.BoundedMap;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.source.Selector;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Remembers the conventions and labels that the window of each application has, so that the other
+ * queries ask only for these. Bounded and thread-safe.
+ */
+public final class ConventionFinder {
+
+  /** A window or a history is looked at every quarter of an hour. */
+  private static final int STEP_SECONDS = 900;
+
+  /** The last sighting of a candidate, with its time. */
+  private record Seen(ConventionSearch.Sighting sighting, long epochSecond) {}
+
+  /**
+   * @param seen by the candidate
+   */
+  private record Found(SeriesSettings series, Map<Integer, Seen> seen, Expiry expiry) {}
+
+  private final PrometheusSettings settings;
+  private final Function<String, SeriesSettings> configured;
+  private final Map<String, Found> found;
+
+  /**
+   * @param configured returns the settings of an application with all conventions
+   */
+  public ConventionFinder(
+      PrometheusSettings settings, Function<String, SeriesSettings> configured) {
+    this.settings = settings;
+    this.configured = configured;
+    this.found =
+        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+  }
+
+  /**
+   * Returns the settings with the conventions of the present window. While it has no series, the
+   * last ones stay.
+   */
+  public Uni<SeriesSettings> current(QueryApi client, ScalingTarget target, Instant now) {
+    if (!isDue(target, now)) {
+      return Uni.createFrom().item(known(target.app()));
+    }
+    List<ScalingTarget> one = List.of(target);
+    Found last = found.get(target.app());
+    Uni<List<ConventionSearch.Sighting>> past =
+        last != null && last.expiry().ageSeconds(now) < STEP_SECONDS
+            ? Uni.createFrom().item(List.of())
+            : inPast(
+                client, search(client, one), quarters(settings.windowAt(now)), PromQl::selector);
+    return Uni.combine()
+        .all()
+        .unis(past, atPresent(client, one, now))
+        .with((earlier, present) ->
+            learn(
+                search(client, one),
+                Stream.concat(earlier.stream(), present.get(0).stream()).toList(),
+                now));
+  }
+
+  /** Tells whether the next reading of an application would search. */
+  public boolean isDue(ScalingTarget target, Instant now) {
+    Found known = found.get(target.app());
+    return hasConventions(target) && (known == null || known.expiry().isPast(now));
+  }
+
+  private boolean hasConventions(ScalingTarget target) {
+    return settings
+        .series()
+        .sources()
+        .named(target.identity().loadOrDefault().source())
+        .isPresent();
+  }
+
+  /** Searches again for a batch if one of its members is due. */
+  public Uni<Void> refresh(QueryApi client, List<ScalingTarget> batch, Instant now) {
+    if (batch.stream().noneMatch(target -> isDue(target, now))) {
+      return Uni.createFrom().voidItem();
+    }
+    List<ScalingTarget> near =
+        batch.stream()
+            .filter(target ->
+                Optional.ofNullable(found.get(target.app()))
+                    .map(known -> known.expiry().isNear(now))
+                    .orElse(true))
+            .toList();
+    return atPresent(client, near, now)
+        .invoke(sightings ->
+            IntStream.range(0, near.size())
+                .forEach(i -> learn(search(client, List.of(near.get(i))), sightings.get(i), now)))
+        .replaceWithVoid();
+  }
+
+  private Uni<List<List<ConventionSearch.Sighting>>> atPresent(
+      QueryApi client, List<ScalingTarget> targets, Instant now) {
+    Instant at = now.minusSeconds(settings.limits().offsetSeconds());
+    List<String> asked = search(client, targets.subList(0, 1)).load().counterNames();
+    return ListQuery.send(
+        targets,
+        part -> search(client, part).ofPresent(),
+        named -> client.instant(asked, named, at));
+  }
+
+  private ConventionSearch search(QueryApi client, List<ScalingTarget> targets) {
+    return ConventionSearch.of(
+        LoadQueries.of(
+                configured.apply(targets.get(0).app()),
+                targets,
+                new CounterRates(client.dialect(), settings.assumedSpans()))
+            .ofSource()
+            .orElseThrow());
+  }
+
+  /**
+   * A candidate, or its native histograms, stay for as long as the window may have their series.
+   */
+  private SeriesSettings learn(
+      ConventionSearch search, List<ConventionSearch.Sighting> sightings, Instant now) {
+    String app = search.load().target().app();
+    Found last = found.get(app);
+    Map<Integer, Seen> seen = new HashMap<>(last == null ? Map.of() : last.seen());
+    long oldest = settings.windowAt(now).startEpochSecond();
+    seen.values().removeIf(each -> !sightings.isEmpty() && each.epochSecond() < oldest);
+    sightings.forEach(each ->
+        seen.merge(
+            each.candidate(),
+            new Seen(each, now.getEpochSecond()),
+            (old, fresh) ->
+                old.sighting().nativeHistograms() && !each.nativeHistograms() ? old : fresh));
+    SeriesSettings series = search.narrowed(seen.values().stream().map(Seen::sighting).toList());
+    found.put(app, new Found(series, Map.copyOf(seen), Expiry.usual(app, now)));
+    return series;
+  }
+
+  /**
+   * Returns a load with the conventions of a history. The store evaluates dozens of selectors at
+   * each point, also where it has no samples, so a day or more is searched at each quarter of an
+   * hour. Only if that finds nothing, all samples between these points count.
+   */
+  public static Uni<Load> within(QueryApi client, Load load, TimeGrid grid) {
+    ConventionSearch search =
+        load.queries(client.dialect()).ofSource().map(ConventionSearch::of).orElse(null);
+    if (search == null) {
+      return Uni.createFrom().item(load);
+    }
+    Duration length = Duration.ofSeconds(grid.endEpochSecond() - grid.startEpochSecond());
+    TimeGrid quarters = quarters(grid);
+    TimeGrid upToTheEnd = quarters.part(0, quarters.length() + 1);
+    return (grid.stepSeconds() >= STEP_SECONDS || length.toDays() == 0
+            ? inPast(client, search, grid, PromQl::selector)
+            : inPast(client, search, quarters, PromQl::selector)
+                .flatMap(used ->
+                    used.isEmpty()
+                        ? inPast(
+                            client,
+                            search,
+                            upToTheEnd,
+                            series -> PromQl.last(series, STEP_SECONDS, 0))
+                        : Uni.createFrom().item(used)))
+        .map(used -> load.with(search.narrowed(used), load.spans()));
+  }
+
+  private static Uni<List<ConventionSearch.Sighting>> inPast(
+      QueryApi client, ConventionSearch search, TimeGrid grid, Function<Selector, String> samples) {
+    ListQuery<List<ConventionSearch.Sighting>> query = search.ofPast(grid, samples);
+    return client
+        .range(search.load().counterNames(), query.named(), grid)
+        .map(answer -> query.split().apply(answer).get(0));
+  }
+
+  private static TimeGrid quarters(TimeGrid grid) {
+    long seconds = grid.endEpochSecond() - grid.startEpochSecond();
+    return TimeGrid.endingAt(
+        Instant.ofEpochSecond(grid.endEpochSecond()),
+        STEP_SECONDS,
+        (int) (seconds / STEP_SECONDS) + 1);
+  }
+
+  /** Returns the settings with the conventions that were found last, or else with all. */
+  public SeriesSettings known(String app) {
+    return Optional.ofNullable(found.get(app))
+        .map(Found::series)
+        .orElseGet(() -> configured.apply(app));
+  }
+
+  /** Returns them only if the load has had series. */
+  public Optional<SeriesSettings> last(String app) {
+    return Optional.ofNullable(found.get(app))
+        .filter(known -> !known.seen().isEmpty())
+        .map(Found::series);
+  }
+
+  /** Has the next reading search again, because an application lacks its rate or a part of it. */
+  public void doubt(String app) {
+    expire(app, Expiry::atOnce);
+  }
+
+  /** Has it searched again soon, because some replicas have no series under the known names. */
+  public void suspect(String app) {
+    expire(app, Expiry::soon);
+  }
+
+  private void expire(String app, UnaryOperator<Expiry> when) {
+    found.computeIfPresent(
+        app, (key, old) -> new Found(old.series(), old.seen(), when.apply(old.expiry())));
+  }
+}

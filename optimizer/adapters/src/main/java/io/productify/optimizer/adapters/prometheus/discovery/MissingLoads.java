@@ -1,0 +1,187 @@
+package io.productify.optimizer.adapters.prometheus.discovery;
+
+import io.productify.optimizer.adapters.prometheus.client.BackgroundClient;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.promql.Dialect;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.adapters.prometheus.promql.ScrapeTargets;
+import io.productify.optimizer.adapters.prometheus.queries.DefaultSeriesQueries;
+import io.productify.optimizer.adapters.prometheus.queries.Load;
+import io.productify.optimizer.adapters.prometheus.queries.LoadQueries;
+import io.productify.optimizer.adapters.prometheus.queries.SourceQueries;
+import io.productify.optimizer.adapters.prometheus.queries.SourceSeries;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
+import io.productify.optimizer.load.BoundedMap;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.Selector;
+import io.productify.optimizer.plan.engine.policy.NearestName;
+import io.productify.optimizer.time.Scheduler;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Looks for the cause of a missing load, at most every few minutes for each application: a misspelt
+ * name, or replicas that have only answered requests which the configured matchers leave out.
+ *
+ * <p>A matcher selects among requests if some replica or proxy has had series on both sides of it.
+ * A misspelt one never has, and neither has one that selects a cluster or an environment. Bounded
+ * and thread-safe.
+ */
+public final class MissingLoads {
+
+  /** Two weeks, every quarter of an hour. */
+  private static final int STEP_SECONDS = 900;
+
+  private static final int POINTS = 14 * 96;
+
+  private static final String NAMES = "names ";
+
+  private record Found(SeriesSettings series, Optional<String> nearestName, Expiry expiry) {}
+
+  private final PrometheusSettings settings;
+  private final BackgroundClient background;
+  private final Scheduler scheduler;
+  private final Map<String, Found> found;
+
+  public MissingLoads(PrometheusSettings settings, BackgroundClient background) {
+    this.settings = settings;
+    this.background = background;
+    this.scheduler = background.scheduler();
+    this.found =
+        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+  }
+
+  /** Returns the configured settings, with the request matchers of an application. */
+  public SeriesSettings series(String app) {
+    Found known = found.get(app);
+    return known == null ? settings.series() : known.series();
+  }
+
+  /** Returns the name that a policy may have meant. */
+  public Optional<String> nearestName(String app) {
+    return Optional.ofNullable(found.get(app)).flatMap(Found::nearestName);
+  }
+
+  /**
+   * Ends when the cause is known, or after half the time limit of a query; a later answer serves
+   * the next reading. Never fails.
+   */
+  public Uni<Void> examine(ScalingTarget target, Instant now) {
+    String app = target.app();
+    Found known = found.get(app);
+    if (known != null && !known.expiry().isPast(now)) {
+      return Uni.createFrom().voidItem();
+    }
+    Expiry expiry = Expiry.usual(app, now);
+    found.put(app, new Found(series(app), nearestName(app), expiry));
+    Load load = Load.assumed(settings, target);
+    CompletableFuture<Void> done =
+        background
+            .run((client, dialect) ->
+                requestMatchers(client, load.queries(dialect), now)
+                    .flatMap(matchers ->
+                        nearestName(client, load.queries(dialect), now)
+                            .map(name ->
+                                new Found(
+                                    settings.series().withRequestMatchers(matchers),
+                                    name,
+                                    expiry))))
+            .invoke(cause -> found.put(app, cause))
+            .replaceWithVoid()
+            .subscribeAsCompletionStage();
+    Duration patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
+    return Uni.createFrom()
+        .completionStage(scheduler.within(patience, done.copy()))
+        .onFailure()
+        .recoverWithNull();
+  }
+
+  private Uni<List<LabelMatcher>> requestMatchers(QueryApi client, LoadQueries load, Instant now) {
+    List<LabelMatcher> configured = settings.series().configured();
+    List<Selector> counters = counters(load);
+    Map<String, String> named = new LinkedHashMap<>();
+    Map<String, LabelMatcher> matchers = new HashMap<>();
+    for (LabelMatcher matcher : configured) {
+      for (Selector counter : counters) {
+        String name = Integer.toString(named.size());
+        Selector others = counter.without(configured).where(List.of(matcher.negated()));
+        named.put(name, "count(%s and %s)".formatted(ofTargets(counter), ofTargets(others)));
+        matchers.put(name, matcher);
+      }
+    }
+    return client
+        .range(load.counterNames(), named, TimeGrid.endingAt(now, STEP_SECONDS, POINTS))
+        .map(answer ->
+            answer.series().stream()
+                .map(one -> matchers.get(one.label(PromQl.SERIES)))
+                .collect(Collectors.toSet()))
+        .map(both -> configured.stream().filter(both::contains).toList());
+  }
+
+  private static List<Selector> counters(LoadQueries load) {
+    if (load instanceof SourceQueries source) {
+      return ConventionSearch.of(source).candidates().stream().map(SourceSeries::requests).toList();
+    }
+    return load instanceof DefaultSeriesQueries own
+        ? List.of(own.selector(own.settings().requestCounter()))
+        : List.of();
+  }
+
+  private static String ofTargets(Selector counter) {
+    return "count %s %s"
+        .formatted(
+            PromQl.by(ScrapeTargets.TARGET_LABELS),
+            PromQl.eitherForm(counter, Dialect.NEWEST, PromQl::selector));
+  }
+
+  /** Only names within the application's namespace and matchers are proposed. */
+  private static Uni<Optional<String>> nearestName(QueryApi client, LoadQueries load, Instant now) {
+    SourceQueries source = load.ofSource().orElse(null);
+    if (source == null) {
+      return Uni.createFrom().item(Optional.empty());
+    }
+    List<SourceSeries> candidates = ConventionSearch.of(source).candidates();
+    Map<String, String> named = new LinkedHashMap<>();
+    for (SourceSeries each : candidates) {
+      named.put(
+          NAMES + named.size(),
+          "count %s %s"
+              .formatted(
+                  PromQl.by(List.of(each.nameLabel())),
+                  PromQl.eitherForm(
+                      each.presence().without(each.matchers().subList(0, 1)),
+                      Dialect.NEWEST,
+                      PromQl::selector)));
+    }
+    String typed = source.target().identity().loadOrDefault().name();
+    return client
+        .instant(load.counterNames(), named, now)
+        .map(answer ->
+            IntStream.range(0, candidates.size())
+                .boxed()
+                .flatMap(i ->
+                    answer.series(NAMES + i).stream()
+                        .flatMap(one ->
+                            candidates
+                                .get(i)
+                                .convention()
+                                .naming()
+                                .nameIn(one.label(candidates.get(i).nameLabel()))
+                                .stream()))
+                .toList())
+        .map(names -> NearestName.of(typed, names).filter(name -> !names.contains(typed)));
+  }
+}

@@ -1,0 +1,206 @@
+package io.productify.optimizer.adapters.prometheus.queries;
+
+import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
+import io.productify.optimizer.adapters.prometheus.promql.Grouping;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.source.ModelSeries;
+import io.productify.optimizer.load.source.Selector;
+import java.math.BigDecimal;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/** The queries for the tokens and the batches of model servers, and their reading. */
+public record ModelQueries(SourceQueries load) {
+
+  /** Returns those of a load; empty unless its source is a model server. */
+  public static Optional<ModelQueries> of(LoadQueries load) {
+    return load instanceof SourceQueries queries && queries.source().model().isPresent()
+        ? Optional.of(new ModelQueries(queries))
+        : Optional.empty();
+  }
+
+  /** Returns the computed tokens per second, which are the load. */
+  public String tokens(int span) {
+    return sum((each, model) ->
+        "%s + %s".formatted(rate(each, model.prompt(), span), rate(each, model.generated(), span)));
+  }
+
+  /**
+   * Returns the tokens per second that the arriving requests would have needed on warm replicas.
+   * Full servers compute fewer.
+   */
+  public String arrivingTokens(int span) {
+    return "(%s%s) * (clamp_min(%s / (%s > 0), 1) or vector(1))"
+        .formatted(
+            tokens(span),
+            ofColdCaches(span).map(" - (%s > 0 or vector(0))"::formatted).orElse(""),
+            sum((each, model) -> arrivals(each, span)),
+            sum((each, model) -> rate(each, firstTokens(each, "_count"), span)));
+  }
+
+  /**
+   * Returns the requests per second that arrive at each replica. By Little's law the seconds until
+   * its first tokens, per second, are the waiting requests that will get one. The gauge also has
+   * those beyond its capacity. One request is added, which keeps the quotient of an idle replica
+   * low. A quotient of sums would take one full replica for all of them.
+   */
+  private String arrivals(SourceSeries each, int span) {
+    String waiting = PromQl.selector(model(each).waiting().where(each.matchers()));
+    return "%s * clamp_min(%s / (1 + %s), 1)"
+        .formatted(
+            rate(each, firstTokens(each, "_count"), span),
+            each.ofTargets("avg_over_time(%s[%ds])".formatted(waiting, span)),
+            rate(each, firstTokens(each, "_sum"), span));
+  }
+
+  private Optional<String> ofColdCaches(int span) {
+    return cachedTokens(span)
+        .map(cached ->
+            "%1$s * (%2$s + %3$s) - %3$s"
+                .formatted(
+                    warmHitRate(span).orElseThrow(),
+                    sum((each, model) -> rate(each, model.prompt(), span)),
+                    cached));
+  }
+
+  private Optional<String> cachedTokens(int span) {
+    return load.sum(each -> model(each).cached().map(counter -> rate(each, counter, span)));
+  }
+
+  private Optional<String> warmHitRate(int span) {
+    return ofWarmReplicas(ModelSeries::cached, span)
+        .map(cached ->
+            "%1$s / (%1$s + %2$s)"
+                .formatted(
+                    cached,
+                    ofWarmReplicas(model -> Optional.of(model.prompt()), span).orElseThrow()));
+  }
+
+  private Optional<String> ofWarmReplicas(
+      Function<ModelSeries, Optional<Selector>> counter, int span) {
+    return load.sum(each ->
+        counter
+            .apply(model(each))
+            .map(found ->
+                "%s and %s"
+                    .formatted(
+                        rate(each, found, span),
+                        each.ofTargets(
+                            "%s offset %ds"
+                                .formatted(
+                                    PromQl.selector(model(each).running().where(each.matchers())),
+                                    ModelSeries.WARM_UP_SECONDS)))));
+  }
+
+  /**
+   * Returns the share of the first tokens that miss the limit which a policy has by default. It is
+   * a bound of the histogram, whose whole seconds have two spellings.
+   */
+  public String lateShare(int span) {
+    return "1 - %s / %s"
+        .formatted(
+            sum((each, model) ->
+                rate(
+                    each,
+                    firstTokens(each, "_bucket")
+                        .where(
+                            List.of(PromQl.matching("le", spellings(model.firstTokenSeconds())))),
+                    span)),
+            sum((each, model) -> rate(each, firstTokens(each, "_count"), span)));
+  }
+
+  private static Selector firstTokens(SourceSeries each, String suffix) {
+    return each.histogram().orElseThrow().series().get(0).part(suffix);
+  }
+
+  private static String spellings(double bound) {
+    return PromQl.literal(BigDecimal.valueOf(bound).stripTrailingZeros().toPlainString())
+        + "([.]0)?";
+  }
+
+  /** Returns the queries of each point of a window, by their names. */
+  public Map<String, String> points() {
+    Map<String, String> named = new LinkedHashMap<>();
+    columns().forEach((series, query) -> named.put(name(series), query));
+    return named;
+  }
+
+  private static String name(Series series) {
+    return "model " + series;
+  }
+
+  private Map<Series, String> columns() {
+    int span = load.rates().spans().seconds();
+    Grouping grouping = load.grouping();
+    Map<Series, String> queries = new EnumMap<>(Series.class);
+    queries.put(Series.COMPUTED_TOKENS, tokens(span));
+    queries.put(Series.GENERATED_TOKENS, sum((each, model) -> rate(each, model.generated(), span)));
+    queries.put(Series.FIRST_TOKENS, load.requestRate(span));
+    queries.put(
+        Series.TOKEN_TIME,
+        sum((each, model) -> rate(each, model.tokenTime().part("_sum"), span))
+            + " / "
+            + sum((each, model) -> rate(each, model.tokenTime().part("_count"), span)));
+    queries.put(
+        Series.READY_REPLICAS,
+        grouping.aggregate(
+            "count", ofTargets((each, model) -> rate(each, model.generated(), span))));
+    queries.put(Series.WAITING_REQUESTS, sum((each, model) -> gauge(each, model.waiting())));
+    queries.put(
+        Series.MOST_RUNNING,
+        grouping.aggregate("max", ofTargets((each, model) -> gauge(each, model.running()))));
+    load.sum(each -> model(each).rejected().map(counter -> rate(each, counter, span)))
+        .ifPresent(query -> queries.put(Series.REJECTED_REQUESTS, query));
+    cachedTokens(span).ifPresent(query -> queries.put(Series.CACHED_TOKENS, query));
+    warmHitRate(span).ifPresent(query -> queries.put(Series.WARM_HIT_RATE, query));
+    // Each engine of a replica has a cache of its own.
+    load.sum(each ->
+            model(each)
+                .cache()
+                .map(cache ->
+                    "%s / %s"
+                        .formatted(
+                            gauge(each, cache),
+                            each.ofTargets(
+                                PromQl.selector(cache.where(each.matchers())) + " >= bool 0"))))
+        .ifPresent(query -> queries.put(Series.USED_CACHE, query));
+    return queries;
+  }
+
+  private static ModelSeries model(SourceSeries each) {
+    return each.convention().model().orElseThrow();
+  }
+
+  private String ofTargets(BiFunction<SourceSeries, ModelSeries, String> query) {
+    return load.firstWithData(each -> Optional.of(query.apply(each, model(each)))).orElseThrow();
+  }
+
+  private String sum(BiFunction<SourceSeries, ModelSeries, String> query) {
+    return load.grouping().sum(ofTargets(query));
+  }
+
+  private String rate(SourceSeries each, Selector counter, int span) {
+    return each.ofTargets(load.rates().of(counter.where(each.matchers()), span));
+  }
+
+  private static String gauge(SourceSeries each, Selector gauge) {
+    return each.ofTargets(PromQl.selector(gauge.where(each.matchers())));
+  }
+
+  /** Adds their answer to a load. */
+  public ScrapedLoad addTo(ScrapedLoad read, PrometheusAnswer answer) {
+    MetricsWindow window = read.window();
+    for (Series series : columns().keySet()) {
+      window = window.with(series, SampleSeries.sum(answer.series(name(series)), read.grid()));
+    }
+    return new ScrapedLoad(window, read.reporters());
+  }
+}

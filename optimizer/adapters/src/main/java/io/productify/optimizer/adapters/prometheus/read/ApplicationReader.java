@@ -1,0 +1,370 @@
+package io.productify.optimizer.adapters.prometheus.read;
+
+import io.productify.optimizer.adapters.prometheus.client.BackgroundClient;
+import io.productify.optimizer.adapters.prometheus.client.OnceLog;
+import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
+import io.productify.optimizer.adapters.prometheus.client.ReadingQueue;
+import io.productify.optimizer.adapters.prometheus.discovery.ConventionFinder;
+import io.productify.optimizer.adapters.prometheus.discovery.EndedProxies;
+import io.productify.optimizer.adapters.prometheus.discovery.MissingLoads;
+import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.adapters.prometheus.promql.RateSpans;
+import io.productify.optimizer.adapters.prometheus.queries.Load;
+import io.productify.optimizer.adapters.prometheus.queries.LoadQueries;
+import io.productify.optimizer.adapters.prometheus.queries.OwnSeries;
+import io.productify.optimizer.adapters.prometheus.queries.ScrapedLoad;
+import io.productify.optimizer.adapters.prometheus.queries.SourceQueries;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
+import io.productify.optimizer.adapters.prometheus.signals.SignalReader;
+import io.productify.optimizer.load.BoundedMap;
+import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.MetricsSource.MetricsQuery;
+import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsSource.ResourceQuery;
+import io.productify.optimizer.load.MetricsSource.Search;
+import io.productify.optimizer.load.MetricsSource.Size;
+import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.NotReadYetException;
+import io.productify.optimizer.load.QueueReading;
+import io.productify.optimizer.load.Reporters;
+import io.productify.optimizer.load.ResourceUse;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.replicas.Roster;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.time.Scheduler;
+import io.smallrye.mutiny.Uni;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * Reads what the plan of one application needs: from its batch, and alone whatever that does not
+ * bring. It remembers what it has found of each load.
+ */
+public final class ApplicationReader {
+
+  private static final String JUMPING_REMEDY =
+      "its counters keep going back, as if each scrape reached another worker: export their sum (in Python, with PROMETHEUS_MULTIPROC_DIR), or name the load of a proxy";
+
+  private final PrometheusSettings settings;
+  private final QueryApi client;
+  private final ReadingQueue queue;
+  private final AtomicLong readings = new AtomicLong();
+  private final Rhythms rhythms;
+  private final MissingLoads missing;
+  private final EndedProxies endedProxies;
+  private final ConventionFinder conventions;
+  private final WindowReader windows;
+  private final FleetReader fleet;
+  private final WitnessReader witnesses;
+  private final ResourceReader resources;
+  private final SignalReader signals;
+  private final PresentReader presents;
+  private final Map<ScalingTarget, Load> loads;
+  private final OnceLog log = new OnceLog(ApplicationReader.class);
+
+  public ApplicationReader(
+      QueryApi client,
+      BackgroundClient background,
+      PrometheusSettings settings,
+      SignalSettings signalNames) {
+    Scheduler scheduler = background.scheduler();
+    this.settings = settings;
+    this.client = client;
+    this.queue =
+        new ReadingQueue(FleetReader.READINGS_AT_ONCE, settings.endpoint().timeoutMs(), scheduler);
+    background.giveWayTo(queue);
+    this.rhythms = new Rhythms(settings);
+    this.missing = new MissingLoads(settings, background);
+    this.endedProxies = new EndedProxies(client, settings.limits().applications());
+    this.conventions = new ConventionFinder(settings, missing::series);
+    this.windows = new WindowReader(client, background, settings, rhythms);
+    this.signals = new SignalReader(settings, signalNames);
+    this.fleet = new FleetReader(windows, settings, queue, this::refresh);
+    this.witnesses = new WitnessReader(settings, windows, fleet, queue);
+    this.resources = new ResourceReader(client, settings, queue);
+    this.presents = new PresentReader(client, settings, signals, rhythms);
+    this.loads =
+        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+  }
+
+  public Rhythms rhythms() {
+    return rhythms;
+  }
+
+  /** Returns the settings with the conventions of an application; empty until it has had series. */
+  public Optional<SeriesSettings> found(String app) {
+    return conventions.last(app);
+  }
+
+  /** Returns the load of an application as it was found last. */
+  public Load known(ScalingTarget target) {
+    return load(target, conventions.known(target.app()));
+  }
+
+  /** Returns it with all conventions, of which its past may have had any. */
+  public Load ofHistory(ScalingTarget target) {
+    return new Load(
+        roster(target).flatMap(Roster::own).map(target::where).orElse(target),
+        missing.series(target.app()),
+        settings.assumedSpans());
+  }
+
+  private Optional<Roster> roster(ScalingTarget target) {
+    return Optional.of(target).filter(ScalingTarget::isCpu).map(windows.replicas()::roster);
+  }
+
+  public Uni<QueueReading> readQueue(ScalingTarget target, int seconds, Instant now) {
+    return Uni.createFrom().deferred(() -> windows.queues().read(known(target), seconds, now));
+  }
+
+  public CompletionStage<Optional<MetricsWindow>> readWitness(
+      ScalingTarget cpu, int running, Instant now) {
+    Load load = known(cpu);
+    Instant end = Instant.ofEpochSecond(settings.windowAt(now).endEpochSecond());
+    windows.replicas().roster(cpu).expect(running, end.getEpochSecond());
+    return witnesses.read(load, now, () -> refresh(List.of(load), end));
+  }
+
+  public CompletionStage<List<ResourceUse>> readResources(ResourceQuery query) {
+    ScalingTarget target = query.target();
+    return resources.read(
+        () ->
+            OwnSeries.of(
+                query,
+                found(target.app())
+                    .flatMap(any -> known(target).queries(client.dialect()).ofSource()),
+                settings.series()),
+        query.now());
+  }
+
+  public Uni<List<LabelMatcher>> namesOfReplicas(Instant now) {
+    return resources.names(now);
+  }
+
+  /**
+   * A reading that its batch serves does not wait in the queue, so those that ask alone cannot hold
+   * it up.
+   */
+  private Uni<MetricsReading> inTurn(MetricsQuery query) {
+    ScalingTarget target = query.target();
+    if (target.isCpu()) {
+      windows
+          .replicas()
+          .roster(target)
+          .expect(query.currentReplicas(), settings.windowAt(query.now()).endEpochSecond());
+    }
+    if (conventions.last(target.app()).isEmpty()
+        && settings
+            .series()
+            .sources()
+            .named(target.identity().loadOrDefault().source())
+            .isPresent()) {
+      return queue.run(() -> alone(query));
+    }
+    Load load = known(target);
+    return fleet
+        .resultOf(question(query, load))
+        .flatMap(batched ->
+            batched
+                .map(result -> withBatch(query, load, result))
+                .orElseGet(() -> queue.run(() -> alone(query))));
+  }
+
+  /** A first reading that is late behind others is no fault of a store that answers these. */
+  public Uni<MetricsReading> read(MetricsQuery query) {
+    boolean waitsForItsFirst = queue.hasWaiting() && !windows.hasRead(query.target());
+    long before = readings.get();
+    return inTurn(query)
+        .invoke(readings::incrementAndGet)
+        .onFailure(failure ->
+            waitsForItsFirst
+                && readings.get() > before
+                && QueryFailure.isLate(PrometheusClient.joined(failure)))
+        .transform(NotReadYetException::new);
+  }
+
+  private FleetReader.Question question(MetricsQuery query, Load load) {
+    return new FleetReader.Question(load, settings.windowAt(query.now()), query.outcomes());
+  }
+
+  /** A missing load is read again if its cause shows that it is only idle. */
+  private Uni<MetricsReading> alone(MetricsQuery query) {
+    ScalingTarget target = query.target();
+    SeriesSettings before = missing.series(target.app());
+    boolean searches = conventions.isDue(target, query.now());
+    return conventions
+        .current(client, target, query.now())
+        .flatMap(series -> read(query, load(target, series), Optional.empty(), searches))
+        .invoke(read -> fleet.enlist(question(query, read.load())))
+        .call(read ->
+            read.hasRate() ? Uni.createFrom().voidItem() : missing.examine(target, query.now()))
+        .flatMap(read -> {
+          if (missing.series(target.app()).equals(before)) {
+            return reading(query, read);
+          }
+          conventions.doubt(target.app());
+          return alone(query);
+        });
+  }
+
+  /** If its own queries fail, the plan has what the batch has brought, unless it needs more. */
+  private Uni<MetricsReading> withBatch(MetricsQuery query, Load load, FleetReader.Result batched) {
+    TimeGrid grid = settings.windowAt(query.now());
+    Supplier<Uni<Read>> rest = () -> read(query, load, Optional.of(batched), false);
+    return (batched.serves(query) ? rest.get() : queue.run(rest))
+        .onFailure(any ->
+            query.size() != Size.REQUIRED
+                && windows.toRead(load, grid).length() <= batched.tail().length())
+        .recoverWithUni(failure ->
+            windows
+                .read(load, grid, Optional.of(batched))
+                .map(scraped -> new Read(load, scraped, presents.ofBatch(query, batched)))
+                .invoke(() -> warnOfOwnQueries(failure)))
+        .flatMap(read -> reading(query, read));
+  }
+
+  /**
+   * Looks at the conventions and rhythms of a batch again when they are due. No plan waits for
+   * that.
+   */
+  private void refresh(List<Load> batch, Instant windowEnd) {
+    Instant now = windowEnd.plusSeconds(settings.limits().offsetSeconds());
+    conventions
+        .refresh(client, batch.stream().map(Load::target).toList(), now)
+        .chain(() -> rhythms.refresh(client, batch, now))
+        .subscribe()
+        .with(
+            done -> {},
+            failure ->
+                log.warn(
+                    "refresh " + failure.getMessage(),
+                    "The names and intervals of some loads cannot be read, the last ones stay in use: "
+                        + failure.getMessage()));
+  }
+
+  private void warnOfOwnQueries(Throwable failure) {
+    String why = String.valueOf(PrometheusClient.joined(failure).getMessage());
+    log.warn(
+        "own " + why,
+        "A query for one application failed, so its plan has only what was read for many at once: "
+            + why);
+  }
+
+  private Load load(ScalingTarget target, SeriesSettings series) {
+    RateSpans spans = rhythms.spans(target.app());
+    Load known = loads.get(target);
+    Load load =
+        known == null || known.target().refusalsApart() != target.refusalsApart()
+            ? new Load(target, series, spans)
+            : known.with(series, spans);
+    loads.put(target, load);
+    return load;
+  }
+
+  /** The answers of one reading. */
+  private record Read(Load load, ScrapedLoad scraped, PresentReader.Present present) {
+
+    boolean hasRate() {
+      return scraped.window().median(Series.REQUEST_RATE, 1).isPresent();
+    }
+  }
+
+  /**
+   * Window and outcomes are read again if the rhythm is not the assumed one.
+   *
+   * @param jumps whether to look for counters that keep going back
+   */
+  private Uni<Read> read(
+      MetricsQuery query, Load assumed, Optional<FleetReader.Result> batched, boolean jumps) {
+    TimeGrid grid = settings.windowAt(query.now());
+    return Uni.combine()
+        .all()
+        .unis(windows.read(assumed, grid, batched), presents.read(query, assumed, batched, jumps))
+        .collectFailures()
+        .withUni((scraped, present) -> {
+          Load load = batched.isPresent() ? assumed : load(query.target(), assumed.series());
+          return Uni.combine()
+              .all()
+              .unis(
+                  load.spans().seconds() == assumed.spans().seconds()
+                      ? Uni.createFrom().item(scraped)
+                      : windows.readWhole(load, grid),
+                  load.spans().equals(assumed.spans()) || query.outcomes().isEmpty()
+                      ? Uni.createFrom().item(present)
+                      : presents.read(query, load, Optional.empty(), jumps))
+              .collectFailures()
+              .with((window, answer) -> new Read(load, window, answer));
+        });
+  }
+
+  private Uni<MetricsReading> reading(MetricsQuery query, Read read) {
+    LoadQueries load = read.load().queries(client.dialect());
+    raiseDoubts(query, read, load);
+    return load.isCountedByProxy() && load instanceof SourceQueries
+        ? endedProxies.of(read.load(), read.scraped()).map(ended -> reading(query, read, ended))
+        : Uni.createFrom().item(reading(query, read, new int[read.scraped().reporters().length]));
+  }
+
+  /** Has conventions and rhythm read again if the load suggests that they have changed. */
+  private void raiseDoubts(MetricsQuery query, Read read, LoadQueries load) {
+    String app = query.target().app();
+    ScrapedLoad scraped = read.scraped();
+    if (!read.hasRate() || (!read.load().spans().isFlushed() && scraped.restsAndJumps())) {
+      rhythms.doubt(app);
+    }
+    // The successors of lost reporters may have other names, or another kind of histogram.
+    if (!read.hasRate() || scraped.hasLostReporters()) {
+      conventions.doubt(app);
+    } else if (!load.isCountedByProxy() && scraped.newestReporters() < query.currentReplicas()) {
+      conventions.suspect(app);
+    }
+  }
+
+  private MetricsReading reading(MetricsQuery query, Read read, int[] ended) {
+    PresentReader.Present present = read.present();
+    LoadQueries load = read.load().queries(client.dialect());
+    MetricsWindow window =
+        read.scraped()
+            .window()
+            .with(DataQuality.ofInput(roster(query.target()).flatMap(Roster::doubt)));
+    int memorySteps = read.load().spans().memorySteps(window.grid().stepSeconds());
+    return new MetricsReading(
+        query.size() == Size.REQUIRED ? window.with(present.answer().quality()) : window,
+        present.sizes().median(),
+        present.sizes().doubt(),
+        read.hasRate() ? Optional.empty() : Optional.of(search(query.target(), present)),
+        Optional.of(
+            new Reporters(read.scraped().reporters(), load.isCountedByProxy(), memorySteps, ended)),
+        query.signals()
+            ? Optional.of(signals.reading(query.target(), present.answer(), query.now()))
+            : Optional.empty(),
+        presents
+            .outcomes(query, read.load(), client.dialect())
+            .flatMap(queries -> queries.read(present.answer())),
+        load.blindSpots());
+  }
+
+  private Search search(ScalingTarget target, PresentReader.Present present) {
+    LoadQueries all = Load.assumed(settings, target).queries(client.dialect());
+    String hint =
+        missing
+            .nearestName(target.app())
+            .map(name -> "did you mean %s? It ".formatted(PromQl.quoted(name)))
+            .orElse("");
+    return new Search(
+        all.counterNames(), present.countersJump() ? JUMPING_REMEDY : hint + all.remedy());
+  }
+}
