@@ -1,21 +1,17 @@
 package io.productify.bench;
 
-import io.productify.optimizer.simulation.AssistedHpa;
 import io.productify.optimizer.simulation.Run;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.Timeline;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.NoiseProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
-import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
 
 /**
  * Plays the days of one application that is planned every 30 s, request by request after a week of
  * history, without a stated limit, with one, and beside HPAs. It also prints the processor time of
- * each day without one. The first also pays for the JIT compiler. With the argument {@code assist}
- * it compares that mode instead.
+ * each day without one. The first also pays for the JIT compiler.
  */
 public final class SimulatedDay {
 
@@ -24,10 +20,6 @@ public final class SimulatedDay {
   private SimulatedDay() {}
 
   public static void main(String[] arguments) {
-    if (List.of(arguments).contains("assist")) {
-      playAssisted();
-      return;
-    }
     System.out.println(
         "good requests and replica-hours\n| service | without a limit | with the rate of a load test | HPA at 70 % | best HPA | processor seconds of each day |");
     play("a thread pool", shop());
@@ -38,30 +30,6 @@ public final class SimulatedDay {
     play(
         "three hours at a rate limiter",
         shop().with(Fault.RATE_LIMITED.of(600).at("10h").lasting("3h")));
-  }
-
-  private static void playAssisted() {
-    System.out.println(
-        "| service | HPA at 70 % | assisted | assisted at the advised target | serve |");
-    assist("a JVM", () -> shop().onKubernetes().startup(120).service(noisy().warmUp(120)));
-    assist("a burst", () -> shop().onKubernetes().with(Fault.SURGE.of(2).at("36h").lasting("20m")));
-  }
-
-  /** The advice is that of the run with the unchanged target. */
-  private static void assist(String name, Supplier<Scenario> scenario) {
-    String length = DAYS + "d";
-    Run unchanged = scenario.get().assisting(0.7).start();
-    String assisted = cell(unchanged.play(length));
-    double advised = ((AssistedHpa) unchanged.agent().autoscaler()).advisedTarget();
-    System.out.printf(
-        Locale.ROOT,
-        "| %s | %s | %s | %s (at %.0f %%) | %s |%n",
-        name,
-        cell(scenario.get().underAnHpa(0.7, length)),
-        assisted,
-        cell(scenario.get().assisting(advised).start().play(length)),
-        100 * advised,
-        cell(scenario.get().start().play(length)));
   }
 
   private static Scenario shop() {

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
-import java.util.function.Supplier;
 
 /**
  * A load of about an hour.
@@ -12,13 +11,6 @@ import java.util.function.Supplier;
  * @param minutes its real length, to which the phases are scaled
  */
 record Hour(Instant begin, int minutes, List<Phase> phases) {
-  static final List<Phase> PHASES =
-      List.of(
-          new Phase("steady", 0, 25, 14, 14),
-          new Phase("rising", 25, 30, 14, 28),
-          new Phase("high", 30, 42, 28, 28),
-          new Phase("falling", 42, 47, 28, 9.8),
-          new Phase("low", 47, 60, 9.8, 9.8));
 
   /** A part of it, in which the rate follows a straight line. */
   record Phase(
@@ -30,17 +22,7 @@ record Hour(Instant begin, int minutes, List<Phase> phases) {
     }
   }
 
-  /** Creates the load of {@link SpringBench}. */
-  Hour(Instant begin, int minutes) {
-    this(begin, minutes, PHASES);
-  }
-
-  /** Draws the queries of the requests, always from the same seed. Their mean work is 290 ms. */
-  static Supplier<String> mix() {
-    Random random = new Random(2);
-    return () -> "?millis=" + millis(random);
-  }
-
+  /** Draws the work of a request, whose mean is 290 ms. */
   static int millis(Random random) {
     int percentile = random.nextInt(100);
     return percentile < 70 ? 80 : percentile < 98 ? 550 : 4000;

@@ -1,11 +1,13 @@
 package io.productify.bench.nomad;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.sun.management.OperatingSystemMXBean;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.stand.Client;
 import io.productify.e2e.stand.Job;
 import io.productify.e2e.stand.NomadStand;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -151,5 +153,23 @@ final class JobRun {
     return served.isNumber()
         ? String.format(Locale.ROOT, "%.3f %% good  %s", served.asDouble(), level)
         : "claims no share  " + level;
+  }
+
+  static void printMinute(Hour hour, int minute, List<JobRun> runs) {
+    Instant end = hour.after(minute);
+    System.out.printf(
+        Locale.ROOT,
+        "minute %2d  %-7s %4.1f requests/s",
+        minute,
+        hour.phaseAt(end).name(),
+        runs.get(0).minute(minute).sent() / 60.0);
+    // This is the mean since the last call, so the first minute has none.
+    double busy = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
+    System.out.printf("  machine %3s %% busy", minute > 1 ? Math.round(100 * busy) : "?");
+    for (JobRun run : runs) {
+      System.out.printf(
+          "  | %s: %4d lost, count %2d", run.name(), run.minute(minute).bad(), run.countAt(end));
+    }
+    System.out.println();
   }
 }

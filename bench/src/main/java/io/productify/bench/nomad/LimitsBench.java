@@ -99,7 +99,7 @@ public final class LimitsBench {
         scene.write("changes-" + run.name() + ".txt", run.changes());
       }
       scene.write("minutes.txt", log.toString());
-      SpringBench.printMinute(hour, minute, runs);
+      JobRun.printMinute(hour, minute, runs);
     }
     runs.forEach(JobRun::printIncidents);
   }

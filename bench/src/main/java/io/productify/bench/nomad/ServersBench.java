@@ -172,7 +172,7 @@ public final class ServersBench {
         run.readNomad();
         scene.write("changes-" + run.name() + ".txt", run.changes());
       }
-      SpringBench.printMinute(clock, minute, runs);
+      JobRun.printMinute(clock, minute, runs);
     }
     runs.forEach(JobRun::printResult);
   }

@@ -13,14 +13,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Measures the packaged optimizer and plugin, one after the other. */
+/** Measures the time that the packaged optimizer takes for a plan. */
 public final class Bench {
 
   static final String TOKEN = "bench";
@@ -40,28 +39,18 @@ public final class Bench {
   /**
    * Measures.
    *
-   * @param arguments parts to leave out: {@code plugin}, {@code optimizer} or {@code many}; or
-   *     {@code --against} and another checkout that is built
+   * @param arguments none, or {@code --against} and another checkout that is built
    */
   public static void main(String[] arguments) throws Exception {
     Bench bench = new Bench(Parts.fromSystemProperties());
-    print("machine", machine());
     if (arguments.length == 2 && arguments[0].equals("--against")) {
       bench.against(Path.of(arguments[1]));
       return;
     }
-    List<String> leftOut = List.of(arguments);
-    if (!leftOut.contains("optimizer")) {
-      bench.optimizerOnRecordedWindows();
-      bench.optimizerOnInstantAnswers();
-      bench.optimizerOnPrometheus();
-    }
-    if (!leftOut.contains("many")) {
-      bench.manyApplications();
-    }
-    if (!leftOut.contains("plugin")) {
-      new PluginBench(bench.parts).measure();
-    }
+    bench.optimizerOnRecordedWindows();
+    bench.optimizerOnInstantAnswers();
+    bench.optimizerOnPrometheus();
+    bench.manyApplications();
   }
 
   private void optimizerOnRecordedWindows() throws Exception {
@@ -210,10 +199,6 @@ public final class Bench {
   }
 
   private void send(HttpRequest request) throws IOException, InterruptedException {
-    send(http, request);
-  }
-
-  static void send(HttpClient http, HttpRequest request) throws IOException, InterruptedException {
     HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
     if (response.statusCode() != 200 || response.body().contains("\"fallback\":true")) {
       throw new IOException("status " + response.statusCode() + ": " + response.body());
@@ -233,17 +218,6 @@ public final class Bench {
 
   static String residentMib(long pid) {
     return ProcessStatus.of(pid, "VmRSS").orElseThrow() / 1024 + " MiB";
-  }
-
-  private static String machine() throws IOException {
-    String model =
-        Files.readAllLines(Path.of("/proc/cpuinfo")).stream()
-            .filter(line -> line.startsWith("model name"))
-            .map(line -> line.substring(line.indexOf(':') + 1).strip())
-            .findFirst()
-            .orElse("unknown processor");
-    return "%s, %d cores, Java %s"
-        .formatted(model, Runtime.getRuntime().availableProcessors(), Runtime.version().toString());
   }
 
   private static long millisSince(long nanos) {

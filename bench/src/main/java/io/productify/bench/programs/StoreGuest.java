@@ -17,16 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Asks about the services of a fleet: through an optimizer, whose plans they follow, or with one
- * plain query.
- */
+/** Asks an optimizer about the services of a fleet, which follow its plans. */
 final class StoreGuest {
 
   private static final HttpClient HTTP =
@@ -38,10 +34,8 @@ final class StoreGuest {
 
   private static final int MILLIS_PER_TICK = 10;
 
-  final String name;
-  final WrittenFleet fleet;
-
-  private final Optional<OptimizerService> optimizer;
+  private final WrittenFleet fleet;
+  private final OptimizerService optimizer;
   private final Map<Figure, Long> counted = new ConcurrentHashMap<>();
 
   /** The sums that a run compares. */
@@ -56,52 +50,33 @@ final class StoreGuest {
     CHANGES
   }
 
-  private StoreGuest(String name, WrittenFleet fleet, Optional<OptimizerService> optimizer) {
-    this.name = name;
+  StoreGuest(Scene scene, WrittenFleet fleet) {
     this.fleet = fleet;
-    this.optimizer = optimizer;
-  }
-
-  static StoreGuest plain(WrittenFleet fleet) {
-    return new StoreGuest("a plain query", fleet, Optional.empty());
-  }
-
-  static StoreGuest optimizer(String name, Scene scene, WrittenFleet fleet) {
-    return new StoreGuest(
-        name,
-        fleet,
-        Optional.of(
-            OptimizerService.start(
-                scene,
-                Bench.TOKEN,
-                Map.of(
-                    "OPTIMIZER_PROMETHEUS_URL",
-                    fleet.address,
-                    "OPTIMIZER_SCRAPE_INTERVAL_SECONDS",
-                    "15",
-                    "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
-                    "600",
-                    "OPTIMIZER_JAVA_OPTS",
-                    JAVA_OPTIONS))));
+    this.optimizer =
+        OptimizerService.start(
+            scene,
+            Bench.TOKEN,
+            Map.of(
+                "OPTIMIZER_PROMETHEUS_URL",
+                fleet.address,
+                "OPTIMIZER_SCRAPE_INTERVAL_SECONDS",
+                "15",
+                "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
+                "600",
+                "OPTIMIZER_JAVA_OPTS",
+                JAVA_OPTIONS));
   }
 
   /** Sends the request of a service, and does not wait for the answer. */
   void ask(int number) {
     WrittenService service = fleet.services.get(number);
-    HttpRequest.Builder request =
-        optimizer
-            .map(running -> plan(running, service.request()))
-            .orElseGet(() -> query(fleet.address, service.plainQuery(), Instant.now()));
+    HttpRequest.Builder request = plan(optimizer, service.request());
     var _ =
         HTTP.sendAsync(
                 request.timeout(Duration.ofSeconds(5)).build(),
                 HttpResponse.BodyHandlers.ofString())
             .whenComplete((response, failure) -> {
-              boolean answered =
-                  failure == null
-                      && (optimizer.isEmpty()
-                          ? response.statusCode() == 200
-                          : Throughput.isPlan(response));
+              boolean answered = failure == null && Throughput.isPlan(response);
               count(Figure.WITHOUT_A_PLAN, !answered);
               count(Figure.FAILED, failure != null || response.statusCode() != 200);
               if (answered) {
@@ -116,10 +91,8 @@ final class StoreGuest {
 
   /** Kills the optimizer, and starts it again with its store. */
   void restart() {
-    optimizer.ifPresent(running -> {
-      running.kill();
-      running.restart();
-    });
+    optimizer.kill();
+    optimizer.restart();
   }
 
   private void count(Figure figure, boolean happened) {
@@ -153,16 +126,13 @@ final class StoreGuest {
   Map<Figure, Long> sums(WrittenFleet unread) throws IOException {
     Map<Figure, Long> sums = new HashMap<>(counted);
     sums.put(Figure.STORE_MILLIS, millis(fleet.prometheus) - millis(unread.prometheus));
-    if (optimizer.isPresent()) {
-      sums.put(Figure.OPTIMIZER_MILLIS, millis(optimizer.get().process()));
-      sums.put(Figure.COMPILER_MILLIS, compilerMillis(optimizer.get().process()));
-    }
+    sums.put(Figure.OPTIMIZER_MILLIS, millis(optimizer.process()));
+    sums.put(Figure.COMPILER_MILLIS, compilerMillis(optimizer.process()));
     return sums;
   }
 
-  Optional<Long> peakMebibytes() {
-    return optimizer.map(
-        running -> ProcessStatus.of(running.process().pid(), "VmHWM").orElseThrow() / 1024);
+  long peakMebibytes() {
+    return ProcessStatus.of(optimizer.process().pid(), "VmHWM").orElseThrow() / 1024;
   }
 
   static long millis(ChildProcess process) {

@@ -1,13 +1,7 @@
 package io.productify.bench.programs;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 
 /** The times of repeated work, milliseconds. */
 final class Timings {
@@ -54,40 +48,6 @@ final class Timings {
       }
     }
     return Arrays.stream(millis).map(Timings::new).toArray(Timings[]::new);
-  }
-
-  /**
-   * Does the work on several threads at a time: a quarter of the rounds untimed, then all of them.
-   */
-  static Timings inParallel(int threads, int rounds, Work work)
-      throws InterruptedException, ExecutionException {
-    ExecutorService pool = Executors.newFixedThreadPool(threads);
-    try {
-      timed(pool, rounds / 4, work);
-      return new Timings(timed(pool, rounds, work));
-    } finally {
-      pool.shutdownNow();
-    }
-  }
-
-  private static double[] timed(ExecutorService pool, int rounds, Work work)
-      throws InterruptedException, ExecutionException {
-    double[] millis = new double[rounds];
-    List<Future<?>> calls = new ArrayList<>();
-    for (int i = 0; i < rounds; i++) {
-      int round = i;
-      calls.add(
-          pool.submit(() -> {
-            long start = System.nanoTime();
-            work.run(round);
-            millis[round] = (System.nanoTime() - start) / NANOS_PER_MILLI;
-            return null;
-          }));
-    }
-    for (Future<?> call : calls) {
-      call.get();
-    }
-    return millis;
   }
 
   double percentile(double share) {

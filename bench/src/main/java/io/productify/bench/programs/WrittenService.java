@@ -91,10 +91,6 @@ final class WrittenService {
     scrapeUntil(epochSecond);
   }
 
-  String plainQuery() {
-    return "sum(rate(traefik_router_requests_total{service=\"%s@nomad\"}[1m]))".formatted(name());
-  }
-
   String request() {
     return """
     {"check": {"name": "load", "source": "prometheus", "load": "traefik:%1$s@nomad",

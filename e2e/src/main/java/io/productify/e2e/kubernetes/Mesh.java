@@ -38,22 +38,8 @@ public final class Mesh implements AutoCloseable {
   private final Api api;
   private volatile Map<String, Json> deployments = Map.of();
 
-  /**
-   * The totals of a workload.
-   *
-   * @param podSeconds of the pods that are ready or starting
-   */
-  public record Totals(double requests, double failed, double podSeconds) {
-
-    public Totals minus(Totals other) {
-      return new Totals(
-          requests - other.requests, failed - other.failed, podSeconds - other.podSeconds);
-    }
-
-    public double servedPercent() {
-      return 100 * (1 - failed / requests);
-    }
-  }
+  /** The totals of a workload. */
+  public record Totals(double requests, double failed) {}
 
   private record Traffic(ToDoubleFunction<Instant> rate, Instant until, Totals totals) {}
 
@@ -77,7 +63,7 @@ public final class Mesh implements AutoCloseable {
     traffic.compute(
         workload,
         (any, old) ->
-            new Traffic(rate, Instant.now(), old == null ? new Totals(0, 0, 0) : old.totals()));
+            new Traffic(rate, Instant.now(), old == null ? new Totals(0, 0) : old.totals()));
   }
 
   /** Tells whether a pod of a Deployment is known to be ready. */
@@ -119,10 +105,7 @@ public final class Mesh implements AutoCloseable {
       return new Traffic(
           old.rate(),
           now,
-          new Totals(
-              sum.requests() + rate * seconds,
-              sum.failed() + excess * seconds,
-              sum.podSeconds() + status.number("replicas") * seconds));
+          new Totals(sum.requests() + rate * seconds, sum.failed() + excess * seconds));
     });
   }
 

@@ -7,7 +7,6 @@ import io.productify.e2e.parts.AutoscalerAgent.Additions;
 import io.productify.e2e.parts.AutoscalerAgent.Addresses;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
-import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -37,7 +35,6 @@ public final class NomadStand {
   private final NomadAgent nomad;
   private final Traefik traefik;
   private final PrometheusServer prometheus;
-  private final Map<String, String> optimizerSettings;
   private final OptimizerService optimizer;
   private final Discovery discovery;
   private final AutoscalerAgent agent;
@@ -57,17 +54,7 @@ public final class NomadStand {
    */
   public NomadStand(
       Scene scene, Duration step, Map<String, String> settings, Map<String, Integer> scraped) {
-    this(
-        scene,
-        step,
-        settings,
-        new Setup(traefik -> withTraefik(scraped, traefik), Optional.empty()));
-  }
-
-  /** Starts a stand whose Traefik only balances: Prometheus does not scrape it. */
-  public static NomadStand withoutProxyMetrics(
-      Scene scene, Duration step, Map<String, String> settings) {
-    return new NomadStand(scene, step, settings, new Setup(traefik -> Map.of(), Optional.empty()));
+    this(scene, step, settings, new Setup(scraped, Optional.empty()));
   }
 
   /**
@@ -76,14 +63,10 @@ public final class NomadStand {
    */
   public static NomadStand on(SecuredNomad cluster, Duration step, Map<String, String> settings) {
     return new NomadStand(
-        cluster.api().scene(),
-        step,
-        settings,
-        new Setup(traefik -> withTraefik(Map.of(), traefik), Optional.of(cluster)));
+        cluster.api().scene(), step, settings, new Setup(Map.of(), Optional.of(cluster)));
   }
 
-  private record Setup(
-      Function<Traefik, Map<String, Integer>> ports, Optional<SecuredNomad> secured) {}
+  private record Setup(Map<String, Integer> ports, Optional<SecuredNomad> secured) {}
 
   private NomadStand(Scene scene, Duration step, Map<String, String> settings, Setup setup) {
     this.scene = scene;
@@ -93,11 +76,11 @@ public final class NomadStand {
             scene, nomad, setup.secured.map(SecuredNomad::traefiksFlags).orElse(List.of()));
     this.prometheus = PrometheusServer.discovering(scene, "prometheus", step);
     setup.secured.map(SecuredNomad::scrapeJob).ifPresent(prometheus::addJob);
-    this.optimizerSettings = new TreeMap<>(settings);
+    Map<String, String> optimizerSettings = new TreeMap<>(settings);
     optimizerSettings.put("OPTIMIZER_PROMETHEUS_URL", prometheus.address());
     optimizerSettings.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", Long.toString(step.toSeconds()));
     this.optimizer = OptimizerService.start(scene, TOKEN, optimizerSettings);
-    List<Map<String, String>> targets = fixedTargets(setup.ports.apply(traefik));
+    List<Map<String, String>> targets = fixedTargets(setup.ports);
     if (setup.secured.isEmpty()) {
       targets.add(ofNomad());
     }
@@ -117,12 +100,6 @@ public final class NomadStand {
     this.agent = AutoscalerAgent.start(scene, to, List.of(), everywhere);
   }
 
-  private static Map<String, Integer> withTraefik(Map<String, Integer> ports, Traefik traefik) {
-    Map<String, Integer> all = new TreeMap<>(ports);
-    all.put("traefik", traefik.metricsPort());
-    return all;
-  }
-
   private Map<String, String> ofNomad() {
     Map<String, String> ofNomad = new TreeMap<>(Discovery.target("nomad", nomad.port()));
     ofNomad.putAll(Map.of("__metrics_path__", "/v1/metrics", "__param_format", "prometheus"));
@@ -131,7 +108,10 @@ public final class NomadStand {
 
   private List<Map<String, String>> fixedTargets(Map<String, Integer> ports) {
     List<Map<String, String>> targets =
-        new ArrayList<>(List.of(Discovery.target("optimizer", optimizer.port())));
+        new ArrayList<>(
+            List.of(
+                Discovery.target("optimizer", optimizer.port()),
+                Discovery.target("traefik", traefik.metricsPort())));
     ports.forEach((job, port) -> targets.add(Discovery.target(job, port)));
     return targets;
   }
@@ -144,24 +124,8 @@ public final class NomadStand {
     return prometheus;
   }
 
-  /** Returns the label {@code instance} of Traefik's series. */
-  public String traefikInstance() {
-    return "127.0.0.1:" + traefik.metricsPort();
-  }
-
   public OptimizerService optimizer() {
     return optimizer;
-  }
-
-  /**
-   * Starts the optimizer of another built checkout with the same settings and token, and its files
-   * in the scene's directory {@code other}. A check chooses it by {@code optimizer_url} and {@link
-   * #TOKEN}.
-   */
-  public OptimizerService startOtherOptimizer(Path checkout) {
-    Parts parts = new Parts(checkout, scene.directory());
-    Scene other = scene.isAsShipped() ? Scene.asShipped(parts, "other") : new Scene(parts, "other");
-    return OptimizerService.start(scene.own(other), TOKEN, optimizerSettings);
   }
 
   public AutoscalerAgent agent() {
