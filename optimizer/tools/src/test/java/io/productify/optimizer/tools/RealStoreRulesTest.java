@@ -3,22 +3,21 @@ package io.productify.optimizer.tools;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.adapters.prometheus.client.Access;
-import io.productify.optimizer.adapters.prometheus.client.Endpoint;
-import io.productify.optimizer.adapters.prometheus.settings.LoadSourceFile;
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
-import io.productify.optimizer.adapters.prometheus.PrometheusObjectives;
 import io.productify.optimizer.adapters.prometheus.PrometheusPodLoads;
-import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.adapters.prometheus.RealPrometheus;
 import io.productify.optimizer.adapters.prometheus.RemoteWrite;
+import io.productify.optimizer.adapters.prometheus.ScrapedSetup;
+import io.productify.optimizer.adapters.prometheus.Store;
+import io.productify.optimizer.adapters.prometheus.client.Access;
+import io.productify.optimizer.adapters.prometheus.client.Endpoint;
+import io.productify.optimizer.adapters.prometheus.settings.LoadSourceFile;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.ResourceFile;
 import io.productify.optimizer.adapters.prometheus.settings.ResourceSeries;
-import io.productify.optimizer.adapters.prometheus.ScrapedSetup;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
-import io.productify.optimizer.adapters.prometheus.Store;
 import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import io.productify.optimizer.learn.objectives.ObjectivesCache;
 import io.productify.optimizer.load.Identity;
@@ -462,7 +461,7 @@ class RealStoreRulesTest {
         awaited(source.readQueue(first, 3600, NOW));
       }
       awaited(
-          new ObjectivesCache(new PrometheusObjectives(signals, SignalSettings.defaults()), 1)
+          new ObjectivesCache(signals, 1)
               .earlier(first, 99.9, Optional.of(new LatencyObjective(0.5, 95)), NOW));
       // Their queries are sent although there are no nodes.
       awaited(signals.nodes(NOW).exceptionally(none -> List.of()));

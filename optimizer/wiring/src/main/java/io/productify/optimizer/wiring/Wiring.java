@@ -1,6 +1,5 @@
 package io.productify.optimizer.wiring;
 
-import io.productify.optimizer.adapters.prometheus.PrometheusObjectives;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.HistoryMemory;
@@ -119,9 +118,7 @@ public final class Wiring {
   public Objectives.Source objectives(PrometheusSignals signals) {
     return config.onlyTestData()
         ? Objectives.Source.NONE
-        : new ObjectivesCache(
-            new PrometheusObjectives(signals, PrometheusWiring.signals(config)),
-            config.servingCapacity());
+        : new ObjectivesCache(signals, config.servingCapacity());
   }
 
   public MetricsCollector collector(

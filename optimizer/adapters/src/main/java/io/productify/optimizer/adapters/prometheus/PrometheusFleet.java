@@ -3,7 +3,6 @@ package io.productify.optimizer.adapters.prometheus;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
-import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.client.ThrottledClient;
 import io.productify.optimizer.adapters.prometheus.discovery.ConventionFinder;
 import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
@@ -45,6 +44,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -204,19 +204,12 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
       asked.put(Usage.FINISHED, queue.finished(span));
       queue.itemSeconds(span).ifPresent(query -> asked.put(Usage.RESPONSE_SECONDS, query));
     }
-    Map<String, String> named = new LinkedHashMap<>();
-    asked.forEach((usage, query) -> named.put(usage.label(), query));
+    Map<String, String> named = named(asked);
     failedAtCallers(ofLoad, span).ifPresent(query -> named.put(AT_CALLERS, query));
-    PrometheusAnswer answer =
-        named.isEmpty()
-            ? PrometheusAnswer.NONE
-            : whole(client.range(List.of("outcomes and replicas"), named, grid));
-    Map<Usage, double[]> columns = new EnumMap<>(Map.of(Usage.REQUEST_RATE, rates));
-    asked
-        .keySet()
-        .forEach(usage -> columns.put(usage, SampleSeries.sum(answer.series(usage.label()), grid)));
-    return withFailed(
-        new UsageHistory(grid, columns), SampleSeries.sum(answer.series(AT_CALLERS), grid));
+    PrometheusAnswer answer = whole(client.range(List.of("outcomes and replicas"), named, grid));
+    Map<Usage, double[]> columns = columns(asked.keySet(), answer, grid);
+    columns.put(Usage.REQUEST_RATE, rates);
+    return withFailed(new UsageHistory(grid, columns), answer.sum(AT_CALLERS, grid));
   }
 
   /** The load is tokens, and a request fails if its first token is late. */
@@ -226,16 +219,21 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     Map<Usage, String> asked = replicas(model.load(), workload, span);
     asked.put(Usage.REQUEST_RATE, model.tokens(span));
     asked.put(Usage.FAILED_SHARE, model.lateShare(span));
+    PrometheusAnswer answer = whole(client.range(model.load().counterNames(), named(asked), grid));
+    return new UsageHistory(grid, columns(asked.keySet(), answer, grid));
+  }
+
+  private static Map<String, String> named(Map<Usage, String> asked) {
     Map<String, String> named = new LinkedHashMap<>();
     asked.forEach((usage, query) -> named.put(usage.label(), query));
-    PrometheusAnswer answer = whole(client.range(model.load().counterNames(), named, grid));
-    return new UsageHistory(
-        grid,
-        asked.keySet().stream()
-            .collect(
-                Collectors.toMap(
-                    usage -> usage,
-                    usage -> SampleSeries.sum(answer.series(usage.label()), grid))));
+    return named;
+  }
+
+  private static Map<Usage, double[]> columns(
+      Set<Usage> asked, PrometheusAnswer answer, TimeGrid grid) {
+    Map<Usage, double[]> columns = new EnumMap<>(Usage.class);
+    asked.forEach(usage -> columns.put(usage, answer.sum(usage.label(), grid)));
+    return columns;
   }
 
   private CpuSeries containers(WorkloadQueries workload) {
@@ -272,17 +270,10 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     workload.desired(span).ifPresent(query -> named.put(Usage.ASKED.label(), query));
     PrometheusAnswer answer = whole(client.range(cpu.counterNames(), named, grid));
     double[] load = cpu.load(answer, grid);
-    return new UsageHistory(
-            grid,
-            Map.of(
-                Usage.REQUEST_RATE,
-                load,
-                Usage.MEMORY_BYTES,
-                SampleSeries.sum(answer.series(Usage.MEMORY_BYTES.label()), grid),
-                Usage.RUNNING,
-                SampleSeries.sum(answer.series(Usage.RUNNING.label()), grid),
-                Usage.ASKED,
-                SampleSeries.sum(answer.series(Usage.ASKED.label()), grid)))
+    Map<Usage, double[]> columns =
+        columns(Set.of(Usage.MEMORY_BYTES, Usage.RUNNING, Usage.ASKED), answer, grid);
+    columns.put(Usage.REQUEST_RATE, load);
+    return new UsageHistory(grid, columns)
         .with(Usage.CORES, step -> load[step] * coresPerUnit(workload));
   }
 

@@ -1,11 +1,9 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import io.productify.optimizer.adapters.prometheus.client.BackgroundClient;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
-import io.productify.optimizer.adapters.prometheus.discovery.DoubleScrapes;
+import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.read.ApplicationReader;
-import io.productify.optimizer.adapters.prometheus.read.HistoryReader;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
@@ -36,8 +34,7 @@ import java.util.concurrent.Executor;
  * takes two queries: one for the load, and one for the allocations, the signals and the rhythm, as
  * far as they are needed. If one fails, the reading fails, unless the plan needs no allocations. If
  * one is answered only in part, the window is partial. Now and then a further one finds the
- * convention of a named load. After each history, {@link DoubleScrapes} checks the application. The
- * stages complete on a Vert.x event loop.
+ * convention of a named load. The stages complete on a Vert.x event loop.
  */
 public final class PrometheusMetricsSource implements MetricsSource, HistorySource, AutoCloseable {
 
@@ -45,8 +42,6 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   private final QueryApi client;
   private final BackgroundClient background;
   private final ApplicationReader applications;
-  private final HistoryReader histories;
-  private final DoubleScrapes doubleScrapes;
 
   /** Creates a source for signals with their default names. */
   public PrometheusMetricsSource(Vertx vertx, PrometheusSettings settings, Runnable onAnswer) {
@@ -72,8 +67,6 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
         new BackgroundClient(
             connector, settings.endpoint(), settings.limits().backgroundTimeoutMs());
     this.applications = new ApplicationReader(client, background, settings, signalNames);
-    this.histories = new HistoryReader(background, applications.rhythms());
-    this.doubleScrapes = new DoubleScrapes(client, settings, connector.scheduler());
   }
 
   @Override
@@ -81,7 +74,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     return Uni.createFrom()
         .deferred(() -> applications.read(query))
         .onFailure()
-        .transform(PrometheusClient::joined)
+        .transform(QueryFailure::joined)
         .subscribeAsCompletionStage();
   }
 
@@ -142,25 +135,12 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
 
   @Override
   public CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
-    return readHistory(target, grid)
-        .invoke(read ->
-            doubleScrapes.check(
-                applications.known(target), Instant.ofEpochSecond(grid.endEpochSecond())))
-        .subscribeAsCompletionStage();
-  }
-
-  @Override
-  public CompletionStage<MetricsWindow> rates(ScalingTarget target, TimeGrid grid) {
-    return readHistory(target, grid).subscribeAsCompletionStage();
+    return applications.history(target, grid).subscribeAsCompletionStage();
   }
 
   @Override
   public Executor patience() {
     return background.patience();
-  }
-
-  private Uni<MetricsWindow> readHistory(ScalingTarget target, TimeGrid grid) {
-    return histories.read(applications.ofHistory(target), grid);
   }
 
   /** Asks Prometheus for a constant: true if it answers, false if it does not. Never fails. */

@@ -3,16 +3,17 @@ package io.productify.optimizer.adapters.prometheus;
 import io.productify.optimizer.adapters.prometheus.client.BackgroundClient;
 import io.productify.optimizer.adapters.prometheus.client.OnceLog;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.discovery.ConventionFinder;
 import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
-import io.productify.optimizer.adapters.prometheus.promql.Dialect;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.queries.Load;
 import io.productify.optimizer.adapters.prometheus.queries.RhythmQueries;
 import io.productify.optimizer.adapters.prometheus.queries.SlowShareQueries;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSeries;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.adapters.prometheus.signals.NodeReader;
 import io.productify.optimizer.adapters.prometheus.signals.SignalQueries;
@@ -23,6 +24,7 @@ import io.productify.optimizer.load.NodeSource;
 import io.productify.optimizer.load.NodeSource.ClusterNode;
 import io.productify.optimizer.load.NodeUsageSource;
 import io.productify.optimizer.load.NodeUsageSource.NodeUsage;
+import io.productify.optimizer.load.ObjectiveSource;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.load.SignalReading;
@@ -30,7 +32,7 @@ import io.productify.optimizer.load.SignalSource;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
-import io.productify.optimizer.time.Scheduler;
+import io.productify.optimizer.load.source.Selector;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Duration;
@@ -47,12 +49,12 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Reads signals, nodes and usage histories from Prometheus. One query reads all signals; if it
- * fails they are missing, and a partial answer is marked. For nodes and usage histories a partial
- * answer is a failure. The stages complete on a Vert.x event loop.
+ * Reads signals, nodes, error budgets and usage histories from Prometheus. One query reads all
+ * signals; if it fails they are missing, and a partial answer is marked. For nodes and usage
+ * histories a partial answer is a failure. The stages complete on a Vert.x event loop.
  */
 public final class PrometheusSignals
-    implements SignalSource, NodeSource, NodeUsageSource, AutoCloseable {
+    implements SignalSource, NodeSource, NodeUsageSource, ObjectiveSource, AutoCloseable {
 
   private static final double SECONDS_PER_MILLI = 1e-3;
   private static final double SHARE_PER_PERCENT = 1e-2;
@@ -66,7 +68,6 @@ public final class PrometheusSignals
   private final Rhythms rhythms;
   private final ConventionFinder conventions;
   private final Duration soon;
-  private final Scheduler scheduler;
   private final OnceLog log = new OnceLog(PrometheusSignals.class);
 
   /** Opens no connection yet. */
@@ -78,7 +79,6 @@ public final class PrometheusSignals
   /** Creates a source that reads through a connector. */
   public PrometheusSignals(
       QueryApi.Connector connector, PrometheusSettings prometheus, SignalSettings settings) {
-    this.scheduler = connector.scheduler();
     this.settings = settings;
     this.prometheus = prometheus;
     this.client = connector.open(prometheus.endpoint());
@@ -92,12 +92,9 @@ public final class PrometheusSignals
     this.soon = Duration.ofMillis(Math.max(1, prometheus.endpoint().timeoutMs() / 3));
   }
 
-  Executor patience() {
+  @Override
+  public Executor patience() {
     return background.patience();
-  }
-
-  private SignalQueries queries(Dialect dialect) {
-    return new SignalQueries(prometheus, settings, dialect);
   }
 
   @Override
@@ -144,28 +141,23 @@ public final class PrometheusSignals
   /** One query, with a third of the usual time limit, because a plan waits for the answer. */
   @Override
   public CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {
-    SignalQueries queries = queries(client.dialect());
+    SignalQueries queries =
+        new SignalQueries(prometheus, Load.assumed(prometheus, target), settings, client.dialect());
     String ofOneJob =
         SignalReader.OF_ALLOCATIONS.contains(signal)
-            ? " unless %s > 1".formatted(queries.jobs(target))
+            ? " unless %s > 1".formatted(queries.jobs())
             : "";
     CompletableFuture<OptionalDouble> read =
-        Optional.ofNullable(queries.of(target).get(signal))
+        Optional.ofNullable(queries.of(Duration.ZERO).get(signal))
             .map(query -> find(signal.label(), query + ofOneJob, now))
             .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
-            .map(answer -> {
-              double value = value(answer.series());
-              return answer.whole() && value >= 0
-                  ? OptionalDouble.of(value)
-                  : OptionalDouble.empty();
-            })
+            .map(answer ->
+                PrometheusAnswer.finite(answer.series())
+                    .limit(1)
+                    .filter(value -> answer.whole() && value >= 0)
+                    .findAny())
             .subscribeAsCompletionStage();
-    return scheduler.within(soon, read).exceptionally(late -> OptionalDouble.empty());
-  }
-
-  /** Returns the first value of some series; {@code NaN} if there is none. */
-  private static double value(List<SampleSeries> series) {
-    return PrometheusAnswer.finite(series).findFirst().orElse(Double.NaN);
+    return background.scheduler().within(soon, read).exceptionally(late -> OptionalDouble.empty());
   }
 
   private Uni<PrometheusAnswer> find(String name, String query, Instant now) {
@@ -181,7 +173,7 @@ public final class PrometheusSignals
    * @param grid at most 11,000 points, the limit of Prometheus
    */
   public CompletionStage<UsageHistory> usage(ScalingTarget target, TimeGrid grid) {
-    return history(target, queries -> queries.usage(target), grid).subscribeAsCompletionStage();
+    return history(target, SignalQueries::usage, grid).subscribeAsCompletionStage();
   }
 
   /** Reads the count, the rate of one replica and its latency; fails like {@link #usage}. */
@@ -190,15 +182,32 @@ public final class PrometheusSignals
         target,
         queries -> {
           Map<Usage, String> asked =
-              queries.latencies(target, grid.stepSeconds(), LatencyObjective.DEFAULT_PERCENT);
-          asked.put(Usage.RUNNING, queries.meanReplicas(target, grid.stepSeconds()));
+              queries.latencies(grid.stepSeconds(), LatencyObjective.DEFAULT_PERCENT);
+          asked.put(Usage.RUNNING, queries.meanReplicas(grid.stepSeconds()));
           return asked;
         },
         grid);
   }
 
+  @Override
+  public CompletionStage<UsageHistory> latencies(
+      ScalingTarget target, double percent, TimeGrid grid) {
+    return answers(target, queries -> queries.latencies(grid.stepSeconds(), percent), grid);
+  }
+
+  @Override
+  public CompletionStage<UsageHistory> outcomes(
+      ScalingTarget target, Optional<LatencyObjective> latency, TimeGrid grid) {
+    return answers(target, queries -> queries.outcomes(grid.stepSeconds(), latency), grid);
+  }
+
+  @Override
+  public String missingHistogram(ScalingTarget target) {
+    return settings.missingHistogram(target.identity().loadOrDefault());
+  }
+
   /** Reads a history of how replicas answered. */
-  CompletionStage<UsageHistory> answers(
+  private CompletionStage<UsageHistory> answers(
       ScalingTarget target, Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
     return history(target, asked, grid)
         .onFailure()
@@ -207,9 +216,19 @@ public final class PrometheusSignals
         .subscribeAsCompletionStage();
   }
 
-  /** Reads the error budget that a team records itself; empty if there is none, or no answer. */
-  CompletionStage<OptionalDouble> errorBudgetLeft(String app, Instant now) {
-    return find("error budget", queries(client.dialect()).errorBudgetLeft(app), now)
+  @Override
+  public boolean hasErrorBudgets() {
+    return settings.nameOf(SignalSeries.ERROR_BUDGET).isPresent();
+  }
+
+  /** The lowest among the objectives of an application counts. */
+  @Override
+  public CompletionStage<OptionalDouble> errorBudgetLeft(String app, Instant now) {
+    Selector budgets =
+        new Selector(
+            settings.nameOf(SignalSeries.ERROR_BUDGET).orElseThrow(),
+            List.of(prometheus.series().named("sloth_service", app)));
+    return find("error budget", "min(%s)".formatted(PromQl.selector(budgets)), now)
         .map(answer -> PrometheusAnswer.finite(answer.series()).findFirst())
         .subscribeAsCompletionStage();
   }
@@ -240,7 +259,7 @@ public final class PrometheusSignals
         .usingConcurrencyOf(1)
         .andCollectFailures()
         .onFailure()
-        .transform(PrometheusClient::joined)
+        .transform(QueryFailure::joined)
         .map(read -> onto(grid, read));
   }
 

@@ -1,5 +1,7 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import static io.productify.optimizer.adapters.prometheus.promql.PromQl.equal;
+
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
 import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.NomadSeries;
@@ -399,16 +401,9 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
 
   /** Selects by a label, also where a scrape has renamed it. An empty value selects all. */
   private static Stream<Selector> with(Selector series, String label, String value) {
-    if (value.isEmpty()) {
-      return Stream.of(series);
-    }
-    String exported = Naming.EXPORTED + label;
-    Selector plain = series.where(List.of(equal(label, value)));
-    return isOfTarget(label)
-        ? Stream.of(
-            series.where(List.of(equal(exported, value))),
-            plain.where(List.of(equal(exported, ""))))
-        : Stream.of(plain);
+    return value.isEmpty() || isOfTarget(label)
+        ? PromQl.whereExported(series, label, value)
+        : Stream.of(series.where(List.of(equal(label, value))));
   }
 
   private static String union(Stream<Selector> series, UnaryOperator<String> expression) {
@@ -416,9 +411,5 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
         .map(PromQl::selector)
         .map(expression)
         .collect(Collectors.joining(" or ", "(", ")"));
-  }
-
-  private static LabelMatcher equal(String label, String value) {
-    return new LabelMatcher(label, "=", value);
   }
 }

@@ -209,7 +209,7 @@ class PrometheusMetricsSourceTest {
   @CsvSource({"99, false", "100, true"})
   void onlyLongAnswersMayBeCompressed(int points, boolean compressed) {
     try (PrometheusMetricsSource source = source()) {
-      source.rates(TARGET, new TimeGrid(T0, 15, points)).toCompletableFuture().join();
+      source.history(TARGET, new TimeGrid(T0, 15, points)).toCompletableFuture().join();
     }
     assertThat(historyRequest().getHeader("Accept-Encoding").contains("gzip"))
         .isEqualTo(compressed);

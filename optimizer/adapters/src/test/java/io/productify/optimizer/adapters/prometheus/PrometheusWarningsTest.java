@@ -1,14 +1,12 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import static com.github.tomakehurst.wiremock.client.WireMock.any;
-import static com.github.tomakehurst.wiremock.client.WireMock.get;
 import static com.github.tomakehurst.wiremock.client.WireMock.okJson;
 import static com.github.tomakehurst.wiremock.client.WireMock.urlPathEqualTo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.adapters.prometheus.client.Access;
 import io.productify.optimizer.adapters.prometheus.client.Endpoint;
-import io.productify.optimizer.adapters.prometheus.discovery.DoubleScrapes;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
 import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
@@ -22,10 +20,7 @@ import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -39,14 +34,12 @@ class PrometheusWarningsTest {
   private final Vertx vertx = Vertx.vertx();
   private final FakePrometheus prometheus = new FakePrometheus("");
   private final List<String> logged = new CopyOnWriteArrayList<>();
-  private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
   private final Logger logger = Logger.getLogger(PrometheusMetricsSource.class.getPackageName());
   private final Handler handler =
       new Handler() {
         @Override
         public void publish(LogRecord logRecord) {
           logged.add(logRecord.getMessage());
-          heard.add(logRecord.getMessage());
         }
 
         @Override
@@ -196,34 +189,5 @@ class PrometheusWarningsTest {
         .asString()
         .startsWith("the newest samples cannot be read: Prometheus does not respond")
         .endsWith("status 503");
-  }
-
-  private static String counter(String series, String job, double value) {
-    return "{\"metric\":{\"series\":\"%s\",\"job\":\"%s\",\"instance\":\"%2$s:80\"},\"value\":[1700000000,\"%s\"]}"
-        .formatted(series, job, value);
-  }
-
-  @Test
-  void aTargetThatIsScrapedAtTwoAddressesIsLoggedWithItsRemedy() throws InterruptedException {
-    String result =
-        String.join(
-            ",",
-            counter(DoubleScrapes.COUNT, "web", 90_000),
-            counter(DoubleScrapes.COUNT, "web-copy", 90_010),
-            counter(DoubleScrapes.REPLICAS, "", 1),
-            counter(DoubleScrapes.RATE, "web", 10),
-            counter(DoubleScrapes.RATE, "web-copy", 10));
-    prometheus.server.stubFor(
-        get(urlPathEqualTo(FakePrometheus.INSTANT))
-            .willReturn(
-                okJson(
-                    "{\"status\":\"success\",\"data\":{\"resultType\":\"vector\",\"result\":[%s]}}"
-                        .formatted(result))));
-    try (PrometheusMetricsSource source = source()) {
-      source.history(task("web", "server"), new TimeGrid(0, 300, 3)).toCompletableFuture().join();
-      assertThat(heard.poll(Await.LIMIT_SECONDS, TimeUnit.SECONDS))
-          .startsWith("shop seems to be scraped twice")
-          .endsWith("optimizer.label-matchers=job!=web-copy");
-    }
   }
 }

@@ -274,7 +274,7 @@ class RealChangingLoadsTest {
   void theHistoryOfADayHasALoadThatIsFourMinutesOld() {
     MetricsWindow history =
         source
-            .rates(target("otel:brief"), TimeGrid.endingAt(NOW, 60, 1500))
+            .history(target("otel:brief"), TimeGrid.endingAt(NOW, 60, 1500))
             .toCompletableFuture()
             .join();
 
@@ -343,7 +343,10 @@ class RealChangingLoadsTest {
   void theCommandsFindTheSameRhythm(String load, int seconds) {
     for (int step : List.of(15, 300)) {
       MetricsWindow history =
-          source.rates(target(load), TimeGrid.endingAt(NOW, step, 4)).toCompletableFuture().join();
+          source
+              .history(target(load), TimeGrid.endingAt(NOW, step, 4))
+              .toCompletableFuture()
+              .join();
       assertThat(history.column(Series.REQUEST_RATE).orElseThrow())
           .containsOnly(new double[] {100}, within(1e-3));
     }

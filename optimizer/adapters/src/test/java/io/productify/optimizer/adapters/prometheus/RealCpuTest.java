@@ -324,7 +324,7 @@ class RealCpuTest {
     try (PrometheusMetricsSource source = source()) {
       MetricsWindow history =
           source
-              .rates(target(orchestrator, name), TimeGrid.endingAt(NOW, 300, 2))
+              .history(target(orchestrator, name), TimeGrid.endingAt(NOW, 300, 2))
               .toCompletableFuture()
               .join();
 
@@ -390,7 +390,7 @@ class RealCpuTest {
     try (PrometheusMetricsSource source = source()) {
       MetricsWindow window = window(source, twin, NOW);
       MetricsWindow history =
-          source.rates(twin, TimeGrid.endingAt(NOW, 300, 2)).toCompletableFuture().join();
+          source.history(twin, TimeGrid.endingAt(NOW, 300, 2)).toCompletableFuture().join();
 
       assertThat(window.quality().doubt().orElseThrow())
           .contains("7 replicas, and 2 run", "the label cluster", "eu");

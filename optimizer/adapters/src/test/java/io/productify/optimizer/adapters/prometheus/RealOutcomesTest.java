@@ -256,7 +256,7 @@ envoy_cluster_upstream_rq{envoy_cluster_name=all,envoy_response_code=%s} 200 503
     try (PrometheusMetricsSource source = new PrometheusMetricsSource(vertx, settings, () -> {})) {
       assertThat(
               source
-                  .rates(target, HISTORY)
+                  .history(target, HISTORY)
                   .toCompletableFuture()
                   .join()
                   .level(Series.REQUEST_RATE)

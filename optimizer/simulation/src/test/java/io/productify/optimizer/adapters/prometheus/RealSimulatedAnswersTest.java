@@ -1,16 +1,16 @@
 package io.productify.optimizer.adapters.prometheus;
 
-import io.productify.optimizer.adapters.prometheus.client.Endpoint;
-import io.productify.optimizer.adapters.prometheus.promql.PromQl;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
-import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
-import io.productify.optimizer.adapters.prometheus.client.QueryApi;
-import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
-import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.adapters.prometheus.client.Endpoint;
+import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
+import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.learn.objectives.ObjectivesCache;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.LatencyObjective;
@@ -238,13 +238,10 @@ class RealSimulatedAnswersTest {
                   false,
                   Optional.of(outcomes))));
     }
-    scheduler.await(source.rates(SHOP, new TimeGrid(BEGIN, 300, 9)));
+    scheduler.await(source.history(SHOP, new TimeGrid(BEGIN, 300, 9)));
     ObjectivesCache histories =
         new ObjectivesCache(
-            new PrometheusObjectives(
-                new PrometheusSignals(connector, settings, SignalSettings.defaults()),
-                SignalSettings.defaults()),
-            2);
+            new PrometheusSignals(connector, settings, SignalSettings.defaults()), 2);
     Stream.of(Optional.<LatencyObjective>empty(), Optional.of(new LatencyObjective(0.5, 95)))
         .forEach(latency ->
             scheduler.await(

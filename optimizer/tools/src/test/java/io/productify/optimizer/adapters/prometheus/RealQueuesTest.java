@@ -1,5 +1,9 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+
 import io.productify.optimizer.adapters.prometheus.client.Access;
 import io.productify.optimizer.adapters.prometheus.client.Endpoint;
 import io.productify.optimizer.adapters.prometheus.settings.LoadSourceFile;
@@ -7,10 +11,6 @@ import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
-import static org.assertj.core.api.Assertions.within;
-
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.queue.Backlog;
 import io.productify.optimizer.learn.queue.Partitions;
@@ -288,7 +288,7 @@ class RealQueuesTest {
     try (PrometheusSignals signals =
         new PrometheusSignals(vertx, settings, SignalSettings.defaults(), () -> {})) {
       UsageHistory past =
-          new PrometheusObjectives(signals, SignalSettings.defaults())
+          signals
               .outcomes(
                   target(load, ""),
                   Optional.empty(),

@@ -33,4 +33,10 @@ public final class OnceLog {
       log.warn(line.length() > LONGEST ? line.substring(0, LONGEST) + "..." : line);
     }
   }
+
+  /** Logs what a failure means, once for each cause. */
+  public void warn(String consequence, Throwable failure) {
+    String message = consequence + ": " + QueryFailure.joined(failure).getMessage();
+    warn(message, message);
+  }
 }

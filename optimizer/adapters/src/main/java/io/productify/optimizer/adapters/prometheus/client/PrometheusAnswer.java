@@ -2,6 +2,7 @@ package io.productify.optimizer.adapters.prometheus.client;
 
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.TimeGrid;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -69,7 +70,7 @@ public record PrometheusAnswer(
   /** Returns the series of a complete answer; throws if it is partial. */
   public List<SampleSeries> requireWhole() {
     if (!whole()) {
-      throw PrometheusClient.unusable(asked, "it responded only in part");
+      throw QueryFailure.unusable(asked, "it responded only in part");
     }
     return series;
   }
@@ -83,6 +84,11 @@ public record PrometheusAnswer(
       }
     }
     return found;
+  }
+
+  /** Returns the sum of those series on a grid, by the rule of {@link SampleSeries#sum}. */
+  public double[] sum(String query, TimeGrid grid) {
+    return SampleSeries.sum(series(query), grid);
   }
 
   /** Returns the finite values of some series. */

@@ -7,7 +7,6 @@ import io.productify.optimizer.adapters.time.SystemScheduler;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.time.Scheduler;
-import io.smallrye.mutiny.CompositeException;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.vertx.UniHelper;
 import io.vertx.core.buffer.Buffer;
@@ -20,17 +19,14 @@ import io.vertx.ext.web.client.WebClientOptions;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * HTTP client of the query API. Every fault becomes a {@link MetricsUnavailableException}, whose
@@ -175,7 +171,7 @@ public final class PrometheusClient implements QueryApi {
     if (pauses.isPaused()) {
       return Uni.createFrom()
           .failure(
-              unusable(
+              QueryFailure.unusable(
                   asked, "it has asked us to wait (429 or Retry-After)", QueryFailure.Kind.BUSY));
     }
     String path = parameters.containsKey("step") ? "/api/v1/query_range" : "/api/v1/query";
@@ -221,7 +217,7 @@ public final class PrometheusClient implements QueryApi {
 
   private MetricsUnavailableException unanswered(List<String> asked, Throwable cause) {
     if (cause instanceof BoundedBody.TooLargeException) {
-      return unusable(asked, cause.getMessage(), QueryFailure.Kind.TOO_MUCH);
+      return QueryFailure.unusable(asked, cause.getMessage(), QueryFailure.Kind.TOO_MUCH);
     }
     String failure =
         cause instanceof TimeoutException
@@ -254,7 +250,7 @@ public final class PrometheusClient implements QueryApi {
       onAnswer.run();
       return answer;
     } catch (DecodeException e) {
-      throw mistake(asked, response).orElseGet(() -> unusable(asked, e.getMessage()));
+      throw mistake(asked, response).orElseGet(() -> QueryFailure.unusable(asked, e.getMessage()));
     }
   }
 
@@ -278,37 +274,8 @@ public final class PrometheusClient implements QueryApi {
     return mistake(asked, response)
         .orElseGet(() ->
             QueryFailure.ofStatus(status)
-                .map(kind -> unusable(asked, why, kind))
-                .orElseGet(() -> unusable(asked, why)));
-  }
-
-  static MetricsUnavailableException unusable(
-      List<String> asked, @Nullable String why, QueryFailure.Kind kind) {
-    return new MetricsUnavailableException(
-        String.valueOf(unusable(asked, why).getMessage()), asked, new QueryFailure(kind));
-  }
-
-  /** Returns the failure of an answer that cannot be used. */
-  public static MetricsUnavailableException unusable(List<String> asked, @Nullable String why) {
-    return new MetricsUnavailableException(
-        "Prometheus does not respond to the query for " + asked.get(0) + ": " + why, asked);
-  }
-
-  /** Joins the failures of concurrent queries into one that names every missing series. */
-  public static Throwable joined(Throwable failure) {
-    if (!(failure instanceof CompositeException several)) {
-      return failure;
-    }
-    Set<String> series = new LinkedHashSet<>();
-    for (Throwable cause : several.getCauses()) {
-      if (!(cause instanceof MetricsUnavailableException unavailable)) {
-        return cause;
-      }
-      series.addAll(unavailable.series());
-    }
-    Throwable first = several.getCauses().get(0);
-    return new MetricsUnavailableException(
-        String.valueOf(first.getMessage()), List.copyOf(series), first);
+                .map(kind -> QueryFailure.unusable(asked, why, kind))
+                .orElseGet(() -> QueryFailure.unusable(asked, why)));
   }
 
   @Override

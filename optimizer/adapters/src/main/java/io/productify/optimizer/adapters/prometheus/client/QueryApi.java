@@ -61,7 +61,7 @@ public interface QueryApi extends AutoCloseable {
   default Uni<PrometheusAnswer> samples(List<String> asked, String promQl, Instant at) {
     return Uni.createFrom()
         .failure(() ->
-            PrometheusClient.unusable(
+            QueryFailure.unusable(
                 asked, "it does not send samples", QueryFailure.Kind.TURNED_DOWN));
   }
 
@@ -82,12 +82,7 @@ public interface QueryApi extends AutoCloseable {
     if (parts.size() <= 1) {
       return parts.isEmpty() ? Uni.createFrom().item(PrometheusAnswer.NONE) : parts.get(0);
     }
-    return Uni.join()
-        .all(parts)
-        .andCollectFailures()
-        .onFailure()
-        .transform(PrometheusClient::joined)
-        .map(all -> PrometheusAnswer.joined(asked, all));
+    return QueryFailure.ofAll(parts).map(all -> PrometheusAnswer.joined(asked, all));
   }
 
   /** Asks for a constant. */

@@ -1,6 +1,12 @@
 package io.productify.optimizer.adapters.prometheus.client;
 
+import io.productify.optimizer.load.MetricsUnavailableException;
+import io.smallrye.mutiny.CompositeException;
+import io.smallrye.mutiny.Uni;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
@@ -65,5 +71,38 @@ public final class QueryFailure extends RuntimeException {
    */
   public static boolean isRefusal(Throwable failure) {
     return kindOf(failure).filter(kind -> kind != Kind.BUSY).isPresent();
+  }
+
+  static MetricsUnavailableException unusable(List<String> asked, @Nullable String why, Kind kind) {
+    return new MetricsUnavailableException(
+        String.valueOf(unusable(asked, why).getMessage()), asked, new QueryFailure(kind));
+  }
+
+  /** Returns the failure of an answer that cannot be used. */
+  public static MetricsUnavailableException unusable(List<String> asked, @Nullable String why) {
+    return new MetricsUnavailableException(
+        "Prometheus does not respond to the query for " + asked.get(0) + ": " + why, asked);
+  }
+
+  /** Joins the failures of concurrent queries into one that names every missing series. */
+  public static Throwable joined(Throwable failure) {
+    if (!(failure instanceof CompositeException several)) {
+      return failure;
+    }
+    Set<String> series = new LinkedHashSet<>();
+    for (Throwable cause : several.getCauses()) {
+      if (!(cause instanceof MetricsUnavailableException unavailable)) {
+        return cause;
+      }
+      series.addAll(unavailable.series());
+    }
+    Throwable first = several.getCauses().get(0);
+    return new MetricsUnavailableException(
+        String.valueOf(first.getMessage()), List.copyOf(series), first);
+  }
+
+  /** Runs queries at once, and joins their failures. */
+  public static <T> Uni<List<T>> ofAll(List<Uni<T>> queries) {
+    return Uni.join().all(queries).andCollectFailures().onFailure().transform(QueryFailure::joined);
   }
 }

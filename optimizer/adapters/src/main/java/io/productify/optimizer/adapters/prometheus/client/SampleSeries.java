@@ -4,9 +4,11 @@ import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.LabelMatcher;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleBinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
 
@@ -123,5 +125,22 @@ public record SampleSeries(Map<String, String> labels, double[] epochSeconds, do
       i--;
     }
     return i;
+  }
+
+  public static double[] merged(
+      Collection<double[]> columns, DoubleBinaryOperator merge, TimeGrid grid) {
+    return columns.stream().reduce(grid.missing(), (a, b) -> merged(a, b, merge));
+  }
+
+  /** As in an aggregation, a column without a value at a point is left out there. */
+  public static double[] merged(double[] a, double[] b, DoubleBinaryOperator merge) {
+    double[] both = new double[a.length];
+    Arrays.setAll(
+        both,
+        i ->
+            Double.isNaN(a[i])
+                ? b[i]
+                : Double.isNaN(b[i]) ? a[i] : merge.applyAsDouble(a[i], b[i]));
+    return both;
   }
 }

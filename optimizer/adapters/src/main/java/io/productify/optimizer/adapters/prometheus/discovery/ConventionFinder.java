@@ -8,20 +8,17 @@ import io.productify.optimizer.adapters.prometheus.queries.Load;
 import io.productify.optimizer.adapters.prometheus.queries.LoadQueries;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
-import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.Selector;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -40,11 +37,11 @@ public final class ConventionFinder {
   /**
    * @param seen by the candidate
    */
-  private record Found(SeriesSettings series, Map<Integer, Seen> seen, Expiry expiry) {}
+  private record Found(SeriesSettings series, Map<Integer, Seen> seen) {}
 
   private final PrometheusSettings settings;
   private final Function<String, SeriesSettings> configured;
-  private final Map<String, Found> found;
+  private final Findings<String, Found> found;
 
   /**
    * @param configured returns the settings of an application with all conventions
@@ -53,8 +50,7 @@ public final class ConventionFinder {
       PrometheusSettings settings, Function<String, SeriesSettings> configured) {
     this.settings = settings;
     this.configured = configured;
-    this.found =
-        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+    this.found = new Findings<>(settings.limits().applications());
   }
 
   /**
@@ -66,9 +62,8 @@ public final class ConventionFinder {
       return Uni.createFrom().item(known(target.app()));
     }
     List<ScalingTarget> one = List.of(target);
-    Found last = found.get(target.app());
     Uni<List<ConventionSearch.Sighting>> past =
-        last != null && last.expiry().ageSeconds(now) < STEP_SECONDS
+        found.expiry(target.app()).filter(last -> last.ageSeconds(now) < STEP_SECONDS).isPresent()
             ? Uni.createFrom().item(List.of())
             : inPast(
                 client, search(client, one), quarters(settings.windowAt(now)), PromQl::selector);
@@ -84,8 +79,12 @@ public final class ConventionFinder {
 
   /** Tells whether the next reading of an application would search. */
   public boolean isDue(ScalingTarget target, Instant now) {
-    Found known = found.get(target.app());
-    return hasConventions(target) && (known == null || known.expiry().isPast(now));
+    return hasConventions(target) && found.isDue(target.app(), now);
+  }
+
+  /** Tells whether a load has conventions, and has had no series in any. */
+  public boolean isUnknown(ScalingTarget target) {
+    return hasConventions(target) && last(target.app()).isEmpty();
   }
 
   private boolean hasConventions(ScalingTarget target) {
@@ -98,16 +97,10 @@ public final class ConventionFinder {
 
   /** Searches again for a batch if one of its members is due. */
   public Uni<Void> refresh(QueryApi client, List<ScalingTarget> batch, Instant now) {
-    if (batch.stream().noneMatch(target -> isDue(target, now))) {
+    List<ScalingTarget> near = found.toRefresh(batch, ScalingTarget::app, now);
+    if (near.isEmpty() || !hasConventions(near.get(0))) {
       return Uni.createFrom().voidItem();
     }
-    List<ScalingTarget> near =
-        batch.stream()
-            .filter(target ->
-                Optional.ofNullable(found.get(target.app()))
-                    .map(known -> known.expiry().isNear(now))
-                    .orElse(true))
-            .toList();
     return atPresent(client, near, now)
         .invoke(sightings ->
             IntStream.range(0, near.size())
@@ -141,8 +134,7 @@ public final class ConventionFinder {
   private SeriesSettings learn(
       ConventionSearch search, List<ConventionSearch.Sighting> sightings, Instant now) {
     String app = search.load().target().app();
-    Found last = found.get(app);
-    Map<Integer, Seen> seen = new HashMap<>(last == null ? Map.of() : last.seen());
+    Map<Integer, Seen> seen = new HashMap<>(found.last(app).map(Found::seen).orElse(Map.of()));
     long oldest = settings.windowAt(now).startEpochSecond();
     seen.values().removeIf(each -> !sightings.isEmpty() && each.epochSecond() < oldest);
     sightings.forEach(each ->
@@ -152,7 +144,7 @@ public final class ConventionFinder {
             (old, fresh) ->
                 old.sighting().nativeHistograms() && !each.nativeHistograms() ? old : fresh));
     SeriesSettings series = search.narrowed(seen.values().stream().map(Seen::sighting).toList());
-    found.put(app, new Found(series, Map.copyOf(seen), Expiry.usual(app, now)));
+    found.put(app, new Found(series, Map.copyOf(seen)), Expiry.usual(app, now));
     return series;
   }
 
@@ -202,30 +194,21 @@ public final class ConventionFinder {
 
   /** Returns the settings with the conventions that were found last, or else with all. */
   public SeriesSettings known(String app) {
-    return Optional.ofNullable(found.get(app))
-        .map(Found::series)
-        .orElseGet(() -> configured.apply(app));
+    return found.last(app).map(Found::series).orElseGet(() -> configured.apply(app));
   }
 
   /** Returns them only if the load has had series. */
   public Optional<SeriesSettings> last(String app) {
-    return Optional.ofNullable(found.get(app))
-        .filter(known -> !known.seen().isEmpty())
-        .map(Found::series);
+    return found.last(app).filter(known -> !known.seen().isEmpty()).map(Found::series);
   }
 
   /** Has the next reading search again, because an application lacks its rate or a part of it. */
   public void doubt(String app) {
-    expire(app, Expiry::atOnce);
+    found.expire(app, Expiry::atOnce);
   }
 
   /** Has it searched again soon, because some replicas have no series under the known names. */
   public void suspect(String app) {
-    expire(app, Expiry::soon);
-  }
-
-  private void expire(String app, UnaryOperator<Expiry> when) {
-    found.computeIfPresent(
-        app, (key, old) -> new Found(old.series(), old.seen(), when.apply(old.expiry())));
+    found.expire(app, Expiry::soon);
   }
 }

@@ -11,8 +11,21 @@ public record Expiry(long readEpochSecond, int seconds) {
   /** One that is in doubt is read again after this time. */
   private static final int SHORT_SECONDS = 60;
 
+  /** A prime that scatters the hash codes of similar names. */
+  private static final long SCATTER = 7919;
+
+  public static final Expiry PAST = new Expiry(0, 0);
+
+  /**
+   * Returns half to all of a period, always the same for an application. Those that began together
+   * would otherwise repeat their reads together.
+   */
+  public static int jittered(String app, int seconds) {
+    return seconds - Math.floorMod(app.hashCode() * SCATTER, seconds / 2 + 1);
+  }
+
   public static Expiry usual(String app, Instant now) {
-    return new Expiry(now.getEpochSecond(), Jitter.of(app, USUAL_SECONDS));
+    return new Expiry(now.getEpochSecond(), jittered(app, USUAL_SECONDS));
   }
 
   /**

@@ -12,17 +12,13 @@ import io.productify.optimizer.adapters.prometheus.queries.SourceQueries;
 import io.productify.optimizer.adapters.prometheus.queries.SourceSeries;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
-import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.Selector;
 import io.productify.optimizer.plan.engine.policy.NearestName;
-import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,30 +45,26 @@ public final class MissingLoads {
 
   private static final String NAMES = "names ";
 
-  private record Found(SeriesSettings series, Optional<String> nearestName, Expiry expiry) {}
+  private record Found(SeriesSettings series, Optional<String> nearestName) {}
 
   private final PrometheusSettings settings;
   private final BackgroundClient background;
-  private final Scheduler scheduler;
-  private final Map<String, Found> found;
+  private final Findings<String, Found> found;
 
   public MissingLoads(PrometheusSettings settings, BackgroundClient background) {
     this.settings = settings;
     this.background = background;
-    this.scheduler = background.scheduler();
-    this.found =
-        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+    this.found = new Findings<>(settings.limits().applications());
   }
 
   /** Returns the configured settings, with the request matchers of an application. */
   public SeriesSettings series(String app) {
-    Found known = found.get(app);
-    return known == null ? settings.series() : known.series();
+    return found.last(app).map(Found::series).orElse(settings.series());
   }
 
   /** Returns the name that a policy may have meant. */
   public Optional<String> nearestName(String app) {
-    return Optional.ofNullable(found.get(app)).flatMap(Found::nearestName);
+    return found.last(app).flatMap(Found::nearestName);
   }
 
   /**
@@ -81,12 +73,11 @@ public final class MissingLoads {
    */
   public Uni<Void> examine(ScalingTarget target, Instant now) {
     String app = target.app();
-    Found known = found.get(app);
-    if (known != null && !known.expiry().isPast(now)) {
+    if (!found.isDue(app, now)) {
       return Uni.createFrom().voidItem();
     }
     Expiry expiry = Expiry.usual(app, now);
-    found.put(app, new Found(series(app), nearestName(app), expiry));
+    found.put(app, new Found(series(app), nearestName(app)), expiry);
     Load load = Load.assumed(settings, target);
     CompletableFuture<Void> done =
         background
@@ -95,16 +86,12 @@ public final class MissingLoads {
                     .flatMap(matchers ->
                         nearestName(client, load.queries(dialect), now)
                             .map(name ->
-                                new Found(
-                                    settings.series().withRequestMatchers(matchers),
-                                    name,
-                                    expiry))))
-            .invoke(cause -> found.put(app, cause))
+                                new Found(settings.series().withRequestMatchers(matchers), name))))
+            .invoke(cause -> found.put(app, cause, expiry))
             .replaceWithVoid()
             .subscribeAsCompletionStage();
-    Duration patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
     return Uni.createFrom()
-        .completionStage(scheduler.within(patience, done.copy()))
+        .completionStage(background.scheduler().within(settings.patience(), done.copy()))
         .onFailure()
         .recoverWithNull();
   }

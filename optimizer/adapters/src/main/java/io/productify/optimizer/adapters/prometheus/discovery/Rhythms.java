@@ -7,15 +7,11 @@ import io.productify.optimizer.adapters.prometheus.queries.FlushPeriod;
 import io.productify.optimizer.adapters.prometheus.queries.Load;
 import io.productify.optimizer.adapters.prometheus.queries.RhythmQueries;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
-import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.TimeGrid;
 import io.smallrye.mutiny.Uni;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * The rhythm of each application's load, as its samples show it: the time between its scrapes, and
@@ -27,11 +23,7 @@ public final class Rhythms {
   /**
    * @param shownSeconds the interval that the last reading with samples showed; 0 before it
    */
-  private record Found(RateSpans spans, Expiry expiry, int shownSeconds) {
-
-    Found until(Expiry other) {
-      return new Found(spans, other, shownSeconds);
-    }
+  private record Found(RateSpans spans, int shownSeconds) {
 
     /**
      * In a job of a few minutes, the gap of an outage looks like the interval. Rates over twice
@@ -48,7 +40,7 @@ public final class Rhythms {
   }
 
   private final RateSpans assumed;
-  private final Map<String, Found> found;
+  private final Findings<String, Found> found;
 
   public Rhythms(PrometheusSettings settings) {
     this(settings.assumedSpans(), settings.limits().applications());
@@ -56,45 +48,32 @@ public final class Rhythms {
 
   private Rhythms(RateSpans assumed, int applications) {
     this.assumed = assumed;
-    this.found = Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(applications));
+    this.found = new Findings<>(applications);
   }
 
   public RateSpans spans(String app) {
-    Found known = found.get(app);
-    return known == null ? assumed : known.spans();
+    return found.last(app).map(Found::spans).orElse(assumed);
   }
 
   /** Tells whether the rhythm of an application is to be read. */
   public boolean isDue(String app, Instant now) {
-    Found known = found.get(app);
-    return known == null || known.expiry().isPast(now);
+    return found.isDue(app, now);
   }
 
   /** Has the rhythm read again soon, because the rate of an application is missing or odd. */
   public void doubt(String app) {
-    found.computeIfPresent(app, (key, old) -> old.until(old.expiry().soon()));
+    found.expire(app, Expiry::soon);
   }
 
   /** Takes note of samples that show the known rhythm, which saves its queries. */
   public void confirm(String app, Instant now) {
-    found.computeIfPresent(
-        app, (key, old) -> old.expiry().isNear(now) ? old.until(Expiry.usual(app, now)) : old);
+    found.expire(app, old -> old.isNear(now) ? Expiry.usual(app, now) : old);
   }
 
   /** Reads the rhythms of a batch again if one of them is due. */
   public Uni<Void> refresh(QueryApi client, List<Load> batch, Instant now) {
-    if (batch.stream().noneMatch(load -> isDue(load.app(), now))) {
-      return Uni.createFrom().voidItem();
-    }
-    return read(
-        client,
-        batch.stream()
-            .filter(load ->
-                Optional.ofNullable(found.get(load.app()))
-                    .map(known -> known.expiry().isNear(now))
-                    .orElse(true))
-            .toList(),
-        now);
+    List<Load> near = found.toRefresh(batch, Load::app, now);
+    return near.isEmpty() ? Uni.createFrom().voidItem() : read(client, near, now);
   }
 
   /**
@@ -102,7 +81,7 @@ public final class Rhythms {
    * history or, if the load has no samples there, in its middle.
    */
   public Uni<Load> within(QueryApi client, Load load, TimeGrid history) {
-    Rhythms known = found.containsKey(load.app()) ? this : new Rhythms(assumed, 1);
+    Rhythms known = found.last(load.app()).isPresent() ? this : new Rhythms(assumed, 1);
     return (known == this
             ? Uni.createFrom().voidItem()
             : known.readWithin(client, List.of(load), history))
@@ -149,10 +128,11 @@ public final class Rhythms {
           seconds == before.scrapeSeconds()
               ? Expiry.usual(app, now)
               : Expiry.usual(app, now).soon();
-      Found known = found.getOrDefault(app, new Found(before, expiry, 0));
+      Found known = found.last(app).orElse(new Found(before, 0));
       found.put(
           app,
-          new Found(known.after(seconds), expiry, seconds == 0 ? known.shownSeconds() : seconds));
+          new Found(known.after(seconds), seconds == 0 ? known.shownSeconds() : seconds),
+          expiry);
       if (RhythmQueries.rests(answers.get(i)) || before.isFlushed()) {
         resting.add(loads.get(i));
       }
@@ -172,13 +152,9 @@ public final class Rhythms {
             String app = loads.get(i).app();
             FlushPeriod.of(answers.get(i).series(), grid)
                 .ifPresent(seconds ->
-                    found.computeIfPresent(
+                    found.change(
                         app,
-                        (key, old) ->
-                            new Found(
-                                old.spans().flushedEvery(seconds),
-                                old.expiry(),
-                                old.shownSeconds())));
+                        old -> new Found(old.spans().flushedEvery(seconds), old.shownSeconds())));
           }
         })
         .replaceWithVoid()

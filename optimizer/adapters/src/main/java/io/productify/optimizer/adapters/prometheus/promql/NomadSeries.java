@@ -7,6 +7,7 @@ import io.productify.optimizer.load.source.Selector;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * Selects Nomad's series of one target, by those of namespace, job, group and task that its policy
@@ -57,26 +58,18 @@ public record NomadSeries(ScalingTarget target) {
     add(known, NAMESPACE, target.identity().namespace());
     add(known, MetricNames.TASK_GROUP_LABEL, target.group());
     add(known, MetricNames.TASK_LABEL, task);
-    Selector series = new Selector(metric, known);
     String job = target.identity().job();
-    if (job.isEmpty()) {
-      return expression.apply(PromQl.selector(series));
-    }
-    Selector renamed = series.where(List.of(equal(EXPORTED_JOB, job)));
-    Selector honoured = series.where(List.of(equal(EXPORTED_JOB, ""), equal(JOB, job)));
-    return "(%s or %s)"
-        .formatted(
-            expression.apply(PromQl.selector(renamed)),
-            expression.apply(PromQl.selector(honoured)));
+    String series =
+        PromQl.whereExported(new Selector(metric, known), JOB, job)
+            .map(PromQl::selector)
+            .map(expression)
+            .collect(Collectors.joining(" or "));
+    return job.isEmpty() ? series : "(" + series + ")";
   }
 
   private static void add(List<LabelMatcher> matchers, String label, String value) {
     if (!value.isEmpty()) {
-      matchers.add(equal(label, value));
+      matchers.add(PromQl.equal(label, value));
     }
-  }
-
-  private static LabelMatcher equal(String label, String value) {
-    return new LabelMatcher(label, "=", value);
   }
 }

@@ -1,6 +1,7 @@
 package io.productify.optimizer.adapters.prometheus.promql;
 
 import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.Naming;
 import io.productify.optimizer.load.source.Selector;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -194,6 +195,11 @@ public final class PromQl {
         .formatted(each, quantile);
   }
 
+  /** Converts a time that a source measures in another unit. */
+  public static String inSeconds(String query, int unitsPerSecond) {
+    return unitsPerSecond == 1 ? query : "(%s) / %d".formatted(query, unitsPerSecond);
+  }
+
   /** Returns the share of a native histogram above a value. */
   public static String nativeShareAbove(
       Selector histogram, double value, int spanSeconds, Grouping grouping) {
@@ -265,6 +271,20 @@ public final class PromQl {
     return literal(text).equals(regex)
         ? new LabelMatcher(label, "=", text)
         : new LabelMatcher(label, "=~", regex);
+  }
+
+  public static LabelMatcher equal(String label, String value) {
+    return new LabelMatcher(label, "=", value);
+  }
+
+  /** Selects by a label that a scrape may have renamed. An empty value selects all. */
+  public static Stream<Selector> whereExported(Selector series, String label, String value) {
+    String exported = Naming.EXPORTED + label;
+    return value.isEmpty()
+        ? Stream.of(series)
+        : Stream.of(
+            series.where(List.of(equal(exported, value))),
+            series.where(List.of(equal(exported, ""), equal(label, value))));
   }
 
   /** Writes a PromQL string. */

@@ -1,9 +1,7 @@
 package io.productify.optimizer.adapters.prometheus.queries;
 
 import io.productify.optimizer.adapters.prometheus.promql.CounterRates;
-import io.productify.optimizer.load.Series;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A load that is the result of the check's own query. Its series are added up in the store, so the
@@ -16,11 +14,6 @@ record CheckQuery(String query, CounterRates rates) implements LoadQueries {
   @Override
   public String requestRate(int span) {
     return "sum((%s))".formatted(query);
-  }
-
-  @Override
-  public Map<Series.Metric, String> window(int span) {
-    return Map.of(REQUESTS, requestRate(span));
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.queries;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.CounterRates;
 import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.load.MetricsWindow;
@@ -62,11 +61,6 @@ public record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQu
   @Override
   public String requestRate(int span) {
     return grouping().sum(ofEachContainer(series.meanUse(span)));
-  }
-
-  @Override
-  public Map<Series.Metric, String> window(int span) {
-    return Map.of(REQUESTS, requestRate(span));
   }
 
   /** Returns the query of the time between two samples, in steps that its jitter does not cross. */
@@ -154,16 +148,16 @@ public record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQu
 
   /** Reads its load, by the rule of a window. */
   public double[] load(PrometheusAnswer answer, TimeGrid grid) {
-    double[] warm = SampleSeries.sum(answer.series(WARM), grid);
-    double[] use = SampleSeries.sum(answer.series(USE), grid);
+    double[] warm = answer.sum(WARM, grid);
+    double[] use = answer.sum(USE, grid);
     double[] replicas = replicas(answer, grid);
     return CpuWindow.loadBetween(
         column(grid, i -> replicas[i] * warm[i] < use[i] ? replicas[i] * warm[i] : use[i]), use);
   }
 
   private static double[] replicas(PrometheusAnswer answer, TimeGrid grid) {
-    double[] ready = SampleSeries.sum(answer.series(READY), grid);
-    double[] measured = SampleSeries.sum(answer.series(MEASURED), grid);
+    double[] ready = answer.sum(READY, grid);
+    double[] measured = answer.sum(MEASURED, grid);
     return column(grid, i -> ready[i] > 0 ? ready[i] : measured[i]);
   }
 

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -191,8 +192,8 @@ public final class CpuSeries {
                 usage(ticks ->
                     "(avg_over_time(%1$s[%2$dms]) or %1$s) / 1000"
                         .formatted(ticks, 1000 * spans.configuredSeconds() - 1)),
-                select(SignalSeries.TASK_COMPLETE.defaultName(), "", UnaryOperator.identity()),
-                select(SignalSeries.TASK_FAILED.defaultName(), "", UnaryOperator.identity()))
+                select(SignalSeries.TASK_COMPLETE.defaultName()),
+                select(SignalSeries.TASK_FAILED.defaultName()))
         : usage(seconds -> "irate(%s[%ds])".formatted(seconds, rangeSeconds));
   }
 
@@ -211,7 +212,7 @@ public final class CpuSeries {
   Optional<String> deleted() {
     return Optional.of(orchestrator)
         .filter(Orchestrator.KUBERNETES::equals)
-        .map(any -> select("kube_pod_deletion_timestamp", "", UnaryOperator.identity()));
+        .map(any -> select("kube_pod_deletion_timestamp"));
   }
 
   /** Returns the seconds between the last two samples of each counter; empty for a gauge. */
@@ -242,15 +243,10 @@ public final class CpuSeries {
       case KUBERNETES -> ofContainers("limits");
       case SWARM ->
           "%s / %s"
-              .formatted(
-                  select("container_spec_cpu_quota", "", UnaryOperator.identity()),
-                  select("container_spec_cpu_period", "", UnaryOperator.identity()));
+              .formatted(select("container_spec_cpu_quota"), select("container_spec_cpu_period"));
       case NOMAD ->
           "%s and on (alloc_id,task) %s > 0"
-              .formatted(
-                  allocated(),
-                  select(
-                      SignalSeries.THROTTLED_PERIODS.defaultName(), "", UnaryOperator.identity()));
+              .formatted(allocated(), select(SignalSeries.THROTTLED_PERIODS.defaultName()));
     };
   }
 
@@ -319,29 +315,25 @@ public final class CpuSeries {
         .collect(Collectors.joining(" or "));
   }
 
+  private String select(String metric) {
+    return select(metric, "", UnaryOperator.identity());
+  }
+
   private String select(String metric, String further, UnaryOperator<String> expression) {
-    Function<LabelMatcher, String> named =
-        name ->
+    BiFunction<String, LabelMatcher, String> named =
+        (before, name) ->
             expression.apply(
                 "%s{%s%s}"
-                    .formatted(metric, further.isEmpty() ? "" : further + ",", conditions(name)));
+                    .formatted(metric, before.isEmpty() ? "" : before + ",", conditions(name)));
     return switch (orchestrator) {
-      case KUBERNETES -> tagged(named.apply(pods()), POD, workloadOfPod());
-      case SWARM -> tagged(named.apply(namesIn(SERVICE)), SERVICE, "(.+)");
+      case KUBERNETES -> tagged(named.apply(further, pods()), POD, workloadOfPod());
+      case SWARM -> tagged(named.apply(further, namesIn(SERVICE)), SERVICE, "(.+)");
       // Nomad's label job is exported_job, unless the scrape has honor_labels.
       case NOMAD ->
-          Stream.of("exported_job", "job")
-              .map(label ->
-                  tagged(
-                      expression.apply(
-                          "%s{%s%s}"
-                              .formatted(
-                                  metric,
-                                  label.equals("job") ? "exported_job=\"\"," : "",
-                                  conditions(namesIn(label)))),
-                      label,
-                      "(.+)"))
-              .collect(Collectors.joining(" or ", "(", ")"));
+          "(%s or %s)"
+              .formatted(
+                  tagged(named.apply("", namesIn("exported_job")), "exported_job", "(.+)"),
+                  tagged(named.apply("exported_job=\"\"", namesIn("job")), "job", "(.+)"));
     };
   }
 

@@ -87,52 +87,13 @@ public sealed interface LoadQueries
     return requestRate(span);
   }
 
-  /**
-   * Returns the sum of a rate of the answers that may have taken no work; empty if none are told
-   * apart.
-   */
-  default Optional<String> withoutWork(Function<Selector, String> rate) {
-    return Optional.empty();
-  }
-
-  /** Returns their mean response time. */
-  default Optional<String> secondsWithoutWork(int span) {
-    return Optional.empty();
-  }
-
-  /**
-   * Returns the sum of a rate of the arrivals beyond the answers; empty if arrivals are not
-   * counted.
-   */
-  default Optional<String> unanswered(Function<Selector, String> rate) {
-    return Optional.empty();
-  }
-
-  /** Returns the refused and the abandoned requests per second; empty if the source counts none. */
-  default Optional<String> refusedOrAbandonedRate(int span) {
-    return Optional.empty();
-  }
-
   /** Returns the value or rate of each metric that this load has, requests first. */
-  Map<Series.Metric, String> window(int span);
+  default Map<Series.Metric, String> window(int span) {
+    return Map.of(REQUESTS, requestRate(span));
+  }
 
   /** Returns the failed requests per second; empty if the source counts none. */
   default Optional<String> errorRate(int span) {
-    return Optional.empty();
-  }
-
-  /** Returns the seconds within which a share of the answers come; empty without a histogram. */
-  default Optional<String> latency(int span, double percent) {
-    return Optional.empty();
-  }
-
-  /** Returns the buckets of a classic histogram, of all replicas together. */
-  default Optional<String> latencyBuckets(int span) {
-    return Optional.empty();
-  }
-
-  /** Returns the seconds that this latency has at least, by the bounds of a classic histogram. */
-  default Optional<String> latencyFloor(int span, double percent) {
     return Optional.empty();
   }
 

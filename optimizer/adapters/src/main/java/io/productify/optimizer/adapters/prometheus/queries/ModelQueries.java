@@ -1,7 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.queries;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.Grouping;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.load.MetricsWindow;
@@ -199,7 +198,7 @@ public record ModelQueries(SourceQueries load) {
   public ScrapedLoad addTo(ScrapedLoad read, PrometheusAnswer answer) {
     MetricsWindow window = read.window();
     for (Series series : columns().keySet()) {
-      window = window.with(series, SampleSeries.sum(answer.series(name(series)), read.grid()));
+      window = window.with(series, answer.sum(name(series), read.grid()));
     }
     return new ScrapedLoad(window, read.reporters());
   }

@@ -1,7 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.queries;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.Selector;
@@ -43,9 +42,11 @@ public final class OfferedLoad {
   public static Map<String, String> queries(
       LoadQueries load, Function<Selector, String> rate, int span) {
     Map<String, String> queries = new LinkedHashMap<>();
-    load.withoutWork(rate).ifPresent(query -> queries.put(WITHOUT_WORK, query));
-    load.secondsWithoutWork(span).ifPresent(query -> queries.put(THEIR_SECONDS, query));
-    load.unanswered(rate).ifPresent(query -> queries.put(UNANSWERED, query));
+    if (load instanceof SourceQueries source) {
+      source.withoutWork(rate).ifPresent(query -> queries.put(WITHOUT_WORK, query));
+      source.secondsWithoutWork(span).ifPresent(query -> queries.put(THEIR_SECONDS, query));
+      source.unanswered(rate).ifPresent(query -> queries.put(UNANSWERED, query));
+    }
     return queries;
   }
 
@@ -61,9 +62,9 @@ public final class OfferedLoad {
    */
   public static double[] beyondAnswers(
       PrometheusAnswer answer, TimeGrid grid, double[] responseSeconds) {
-    double[] doubtful = SampleSeries.sum(answer.series(WITHOUT_WORK), grid);
-    double[] seconds = SampleSeries.sum(answer.series(THEIR_SECONDS), grid);
-    double[] more = SampleSeries.sum(answer.series(UNANSWERED), grid);
+    double[] doubtful = answer.sum(WITHOUT_WORK, grid);
+    double[] seconds = answer.sum(THEIR_SECONDS, grid);
+    double[] more = answer.sum(UNANSWERED, grid);
     double[] others = MetricsWindow.filled(responseSeconds);
     for (int i = 0; i < more.length; i++) {
       double share = seconds[i] / (others[i] > 0 ? others[i] : ASSUMED_SECONDS);

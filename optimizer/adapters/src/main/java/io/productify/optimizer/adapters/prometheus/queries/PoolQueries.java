@@ -1,7 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.queries;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.Grouping;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.promql.RateSpans;
@@ -63,7 +62,7 @@ public record PoolQueries(SourceQueries load) {
 
   /** Adds their answer to a load. */
   public ScrapedLoad addTo(ScrapedLoad read, PrometheusAnswer answer) {
-    Function<String, double[]> column = name -> SampleSeries.sum(answer.series(name), read.grid());
+    Function<String, double[]> column = name -> answer.sum(name, read.grid());
     return new ScrapedLoad(
         read.window()
             .with(

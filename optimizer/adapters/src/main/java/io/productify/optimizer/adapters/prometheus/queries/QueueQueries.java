@@ -4,7 +4,6 @@ import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
 import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.CounterRates;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
-import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import java.time.Instant;
 import java.util.HashMap;
@@ -50,11 +49,6 @@ public record QueueQueries(SourceQueries source) implements LoadQueries {
   @Override
   public Optional<SourceQueries> ofSource() {
     return Optional.of(source);
-  }
-
-  @Override
-  public Map<Series.Metric, String> window(int span) {
-    return Map.of(REQUESTS, requestRate(span));
   }
 
   @Override

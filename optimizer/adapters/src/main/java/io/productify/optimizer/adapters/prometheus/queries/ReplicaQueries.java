@@ -8,7 +8,6 @@ import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.replicas.Replica;
 import io.productify.optimizer.load.replicas.ReplicaSeries;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -161,12 +160,7 @@ public record ReplicaQueries(CpuSeries series, RateSpans spans) {
   }
 
   private static double[] highest(List<SampleSeries> copies, TimeGrid grid) {
-    double[] column = grid.missing();
-    for (SampleSeries copy : copies) {
-      double[] values = copy.onto(grid);
-      Arrays.setAll(
-          column, i -> Double.isNaN(column[i]) || values[i] > column[i] ? values[i] : column[i]);
-    }
-    return column;
+    return SampleSeries.merged(
+        copies.stream().map(one -> one.onto(grid)).toList(), Math::max, grid);
   }
 }

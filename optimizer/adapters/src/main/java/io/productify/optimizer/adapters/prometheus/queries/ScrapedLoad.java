@@ -1,7 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.queries;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.CounterRates;
 import io.productify.optimizer.adapters.prometheus.promql.RateSpans;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
@@ -71,14 +70,14 @@ public record ScrapedLoad(MetricsWindow window, int[] reporters) {
   public static ScrapedLoad of(
       PrometheusAnswer answer, SeriesSettings names, TimeGrid grid, RateSpans spans, Point before) {
     MetricsWindow window = window(answer, names, grid);
-    double[] rates = SampleSeries.sum(answer.series(names.requestCounter()), grid);
+    double[] rates = answer.sum(names.requestCounter(), grid);
     int[] reporters = new int[rates.length];
     if (answer.series(CEILING).isEmpty() && answer.series(REPORTERS).isEmpty()) {
       Arrays.setAll(reporters, i -> Double.isNaN(rates[i]) ? 0 : 1);
       return new ScrapedLoad(window, reporters);
     }
-    double[] ceilings = SampleSeries.sum(answer.series(CEILING), grid);
-    double[] counts = SampleSeries.sum(answer.series(REPORTERS), grid);
+    double[] ceilings = answer.sum(CEILING, grid);
+    double[] counts = answer.sum(REPORTERS, grid);
     double[] more =
         OfferedLoad.beyondAnswers(
             answer, grid, window.column(Series.RESPONSE_TIME).orElse(new double[rates.length]));
@@ -108,9 +107,7 @@ public record ScrapedLoad(MetricsWindow window, int[] reporters) {
     Map<Series, double[]> columns = new EnumMap<>(Series.class);
     for (Series each : Series.exported()) {
       List<double[]> metrics =
-          each.metrics().stream()
-              .map(metric -> SampleSeries.sum(answer.series(names.nameOf(metric)), grid))
-              .toList();
+          each.metrics().stream().map(metric -> answer.sum(names.nameOf(metric), grid)).toList();
       columns.put(
           each, metrics.size() == 1 ? metrics.get(0) : quotient(metrics.get(0), metrics.get(1)));
     }
@@ -145,9 +142,9 @@ public record ScrapedLoad(MetricsWindow window, int[] reporters) {
    * also holds the refused ones, which take no time.
    */
   public ScrapedLoad ofAccepted(PrometheusAnswer answer, SeriesSettings names) {
-    double[] timed = SampleSeries.sum(answer.series(names.nameOf(LoadQueries.RESPONSES)), grid());
-    double[] rates = SampleSeries.sum(answer.series(names.requestCounter()), grid());
-    double[] others = SampleSeries.sum(answer.series(OfferedLoad.WITHOUT_WORK), grid());
+    double[] timed = answer.sum(names.nameOf(LoadQueries.RESPONSES), grid());
+    double[] rates = answer.sum(names.requestCounter(), grid());
+    double[] others = answer.sum(OfferedLoad.WITHOUT_WORK, grid());
     return window
         .column(Series.RESPONSE_TIME)
         .map(seconds -> {

@@ -172,7 +172,7 @@ public final class SourceQueries implements LoadQueries {
                         .toList())
                 + " * "
                 + grouping.sum(answers(each, time, span));
-    return inSeconds(spent, time);
+    return PromQl.inSeconds(spent, time.unitsPerSecond());
   }
 
   private String answers(SourceSeries each, ResponseTime time, int span) {
@@ -185,17 +185,16 @@ public final class SourceQueries implements LoadQueries {
             span));
   }
 
-  private static String inSeconds(String query, ResponseTime time) {
-    return time.unitsPerSecond() == 1 ? query : "(%s) / %d".formatted(query, time.unitsPerSecond());
-  }
-
-  @Override
-  public Optional<String> withoutWork(Function<Selector, String> rate) {
+  /**
+   * Returns the sum of a rate of the answers that may have taken no work; empty if none are told
+   * apart.
+   */
+  Optional<String> withoutWork(Function<Selector, String> rate) {
     return sum(each -> each.ofTargets(each.convention().requests(), each.withoutWork(), rate));
   }
 
-  @Override
-  public Optional<String> secondsWithoutWork(int span) {
+  /** Returns their mean response time. */
+  Optional<String> secondsWithoutWork(int span) {
     return firstWithData(each ->
         each.histogram()
             .flatMap(time ->
@@ -209,11 +208,14 @@ public final class SourceQueries implements LoadQueries {
                             .stream())
                     .map(each.grouping()::sum)
                     .reduce("%s / %s"::formatted)
-                    .map(mean -> inSeconds(mean, time))));
+                    .map(mean -> PromQl.inSeconds(mean, time.unitsPerSecond()))));
   }
 
-  @Override
-  public Optional<String> unanswered(Function<Selector, String> rate) {
+  /**
+   * Returns the sum of a rate of the arrivals beyond the answers; empty if arrivals are not
+   * counted.
+   */
+  Optional<String> unanswered(Function<Selector, String> rate) {
     return firstWithData(each -> {
       Function<Selector, String> total = counter -> each.sum(rate.apply(counter));
       return Optional.of(each.arrivals(total))
@@ -233,7 +235,7 @@ public final class SourceQueries implements LoadQueries {
                 "%s or 0 * %s".formatted(errors, each.ofTargets(rates.of(each.requests(), span)))));
   }
 
-  @Override
+  /** Returns the refused and the abandoned requests per second; empty if the source counts none. */
   public Optional<String> refusedOrAbandonedRate(int span) {
     return sum(each ->
         each.ofTargets(
@@ -246,26 +248,8 @@ public final class SourceQueries implements LoadQueries {
             .filter(any -> each.countsErrors()));
   }
 
-  @Override
-  public Optional<String> latency(int span, double percent) {
-    return ofHistogram((series, time) ->
-        inSeconds(PromQl.latency(series.part("_bucket"), percent / 100, span, dialect()), time));
-  }
-
-  @Override
-  public Optional<String> latencyFloor(int span, double percent) {
-    return ofHistogram((series, time) ->
-        inSeconds(PromQl.latencyFloor(series.part("_bucket"), percent / 100, span), time));
-  }
-
-  @Override
-  public Optional<String> latencyBuckets(int span) {
-    return ofHistogram((series, time) ->
-        SlowShareQueries.summed(series.part("_bucket"), time.unitsPerSecond(), span));
-  }
-
   /** Returns a query of the histogram of the load; empty without one. */
-  Optional<String> ofHistogram(BiFunction<Selector, ResponseTime, String> query) {
+  public Optional<String> ofHistogram(BiFunction<Selector, ResponseTime, String> query) {
     return firstWithData(
         each -> each.histogram().map(time -> query.apply(each.ofLoad(time.series().get(0)), time)));
   }

@@ -2,7 +2,6 @@ package io.productify.optimizer.adapters.prometheus.read;
 
 import io.productify.optimizer.adapters.prometheus.client.BackgroundClient;
 import io.productify.optimizer.adapters.prometheus.client.OnceLog;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.client.ReadingQueue;
@@ -38,7 +37,6 @@ import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.replicas.Roster;
 import io.productify.optimizer.load.source.LabelMatcher;
-import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Instant;
 import java.util.Collections;
@@ -68,8 +66,8 @@ public final class ApplicationReader {
   private final ConventionFinder conventions;
   private final WindowReader windows;
   private final FleetReader fleet;
-  private final WitnessReader witnesses;
-  private final ResourceReader resources;
+  private final SecondaryReader secondary;
+  private final HistoryReader histories;
   private final SignalReader signals;
   private final PresentReader presents;
   private final Map<ScalingTarget, Load> loads;
@@ -80,11 +78,11 @@ public final class ApplicationReader {
       BackgroundClient background,
       PrometheusSettings settings,
       SignalSettings signalNames) {
-    Scheduler scheduler = background.scheduler();
     this.settings = settings;
     this.client = client;
     this.queue =
-        new ReadingQueue(FleetReader.READINGS_AT_ONCE, settings.endpoint().timeoutMs(), scheduler);
+        new ReadingQueue(
+            FleetReader.READINGS_AT_ONCE, settings.endpoint().timeoutMs(), background.scheduler());
     background.giveWayTo(queue);
     this.rhythms = new Rhythms(settings);
     this.missing = new MissingLoads(settings, background);
@@ -93,15 +91,11 @@ public final class ApplicationReader {
     this.windows = new WindowReader(client, background, settings, rhythms);
     this.signals = new SignalReader(settings, signalNames);
     this.fleet = new FleetReader(windows, settings, queue, this::refresh);
-    this.witnesses = new WitnessReader(settings, windows, fleet, queue);
-    this.resources = new ResourceReader(client, settings, queue);
+    this.secondary = new SecondaryReader(settings, windows, fleet, queue);
+    this.histories = new HistoryReader(background, rhythms);
     this.presents = new PresentReader(client, settings, signals, rhythms);
     this.loads =
         Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
-  }
-
-  public Rhythms rhythms() {
-    return rhythms;
   }
 
   /** Returns the settings with the conventions of an application; empty until it has had series. */
@@ -110,16 +104,15 @@ public final class ApplicationReader {
   }
 
   /** Returns the load of an application as it was found last. */
-  public Load known(ScalingTarget target) {
+  private Load known(ScalingTarget target) {
     return load(target, conventions.known(target.app()));
   }
 
-  /** Returns it with all conventions, of which its past may have had any. */
-  public Load ofHistory(ScalingTarget target) {
-    return new Load(
-        roster(target).flatMap(Roster::own).map(target::where).orElse(target),
-        missing.series(target.app()),
-        settings.assumedSpans());
+  /** Reads with all conventions, of which the past may have had any. */
+  public Uni<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
+    ScalingTarget own = roster(target).flatMap(Roster::own).map(target::where).orElse(target);
+    return histories.read(
+        new Load(own, missing.series(target.app()), settings.assumedSpans()), grid);
   }
 
   private Optional<Roster> roster(ScalingTarget target) {
@@ -135,12 +128,12 @@ public final class ApplicationReader {
     Load load = known(cpu);
     Instant end = Instant.ofEpochSecond(settings.windowAt(now).endEpochSecond());
     windows.replicas().roster(cpu).expect(running, end.getEpochSecond());
-    return witnesses.read(load, now, () -> refresh(List.of(load), end));
+    return secondary.cpu(load, now, () -> refresh(List.of(load), end));
   }
 
   public CompletionStage<List<ResourceUse>> readResources(ResourceQuery query) {
     ScalingTarget target = query.target();
-    return resources.read(
+    return secondary.resources(
         () ->
             OwnSeries.of(
                 query,
@@ -151,7 +144,7 @@ public final class ApplicationReader {
   }
 
   public Uni<List<LabelMatcher>> namesOfReplicas(Instant now) {
-    return resources.names(now);
+    return secondary.names(now);
   }
 
   /**
@@ -160,18 +153,10 @@ public final class ApplicationReader {
    */
   private Uni<MetricsReading> inTurn(MetricsQuery query) {
     ScalingTarget target = query.target();
-    if (target.isCpu()) {
-      windows
-          .replicas()
-          .roster(target)
-          .expect(query.currentReplicas(), settings.windowAt(query.now()).endEpochSecond());
-    }
-    if (conventions.last(target.app()).isEmpty()
-        && settings
-            .series()
-            .sources()
-            .named(target.identity().loadOrDefault().source())
-            .isPresent()) {
+    roster(target)
+        .ifPresent(cpu ->
+            cpu.expect(query.currentReplicas(), settings.windowAt(query.now()).endEpochSecond()));
+    if (conventions.isUnknown(target)) {
       return queue.run(() -> alone(query));
     }
     Load load = known(target);
@@ -192,7 +177,7 @@ public final class ApplicationReader {
         .onFailure(failure ->
             waitsForItsFirst
                 && readings.get() > before
-                && QueryFailure.isLate(PrometheusClient.joined(failure)))
+                && QueryFailure.isLate(QueryFailure.joined(failure)))
         .transform(NotReadYetException::new);
   }
 
@@ -232,7 +217,10 @@ public final class ApplicationReader {
             windows
                 .read(load, grid, Optional.of(batched))
                 .map(scraped -> new Read(load, scraped, presents.ofBatch(query, batched)))
-                .invoke(() -> warnOfOwnQueries(failure)))
+                .invoke(() ->
+                    log.warn(
+                        "A query for one application failed, so its plan has only what was read for many at once",
+                        failure)))
         .flatMap(read -> reading(query, read));
   }
 
@@ -250,17 +238,8 @@ public final class ApplicationReader {
             done -> {},
             failure ->
                 log.warn(
-                    "refresh " + failure.getMessage(),
-                    "The names and intervals of some loads cannot be read, the last ones stay in use: "
-                        + failure.getMessage()));
-  }
-
-  private void warnOfOwnQueries(Throwable failure) {
-    String why = String.valueOf(PrometheusClient.joined(failure).getMessage());
-    log.warn(
-        "own " + why,
-        "A query for one application failed, so its plan has only what was read for many at once: "
-            + why);
+                    "The names and intervals of some loads cannot be read, the last ones stay in use",
+                    failure));
   }
 
   private Load load(ScalingTarget target, SeriesSettings series) {
@@ -276,7 +255,6 @@ public final class ApplicationReader {
 
   /** The answers of one reading. */
   private record Read(Load load, ScrapedLoad scraped, PresentReader.Present present) {
-
     boolean hasRate() {
       return scraped.window().median(Series.REQUEST_RATE, 1).isPresent();
     }

@@ -68,11 +68,8 @@ final class BackgroundParts {
         })
         .eventually(() -> windows.endFilling(load.key()))
         .onFailure()
-        .invoke(failure -> warn(String.valueOf(failure.getMessage())))
+        .invoke(failure ->
+            log.warn("The older load cannot be read, plans use the newest minutes", failure))
         .subscribeAsCompletionStage();
-  }
-
-  private void warn(String why) {
-    log.warn("part " + why, "The older load cannot be read, plans use the newest minutes: " + why);
   }
 }

@@ -71,9 +71,19 @@ final class Batches<Q, R> {
      * The members fail too, because an overloaded store needs fewer queries and not more. After a
      * timeout that holds only for those that have asked.
      *
-     * @param ofBatch whether the store has answered other queries meanwhile
+     * @param ofBatch whether the batch, and not the store, seems to be the cause
      */
     record Failed<R>(Throwable cause, boolean ofBatch) implements Read<R> {}
+
+    /**
+     * @param answering whether the store has answered other queries meanwhile
+     */
+    static <R> Read<R> of(Throwable failure, boolean answering) {
+      Throwable cause = QueryFailure.joined(failure);
+      return QueryFailure.isRefusal(cause)
+          ? new Refused<>()
+          : new Failed<>(cause, answering && !QueryFailure.isBusy(cause));
+    }
   }
 
   private record Cohort(Object kind, long step, int maxSize) {}

@@ -2,9 +2,7 @@ package io.productify.optimizer.adapters.prometheus.read;
 
 import io.productify.optimizer.adapters.prometheus.client.OnceLog;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
-import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.client.ReadingQueue;
 import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.adapters.prometheus.promql.RateSpans;
@@ -212,7 +210,7 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     return ofOthers.occupy(
         1 + (batch.size() - 1) / MEMBERS_PER_PLACE,
         read.onFailure()
-            .recoverWithItem(failure -> failed(PrometheusClient.joined(failure), before))
+            .recoverWithItem(failure -> failed(failure, answers.get() > before))
             .subscribeAsCompletionStage());
   }
 
@@ -225,18 +223,16 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     failing = false;
   }
 
-  private Batches.Read<Result> failed(Throwable failure, long answersBefore) {
-    String why = String.valueOf(failure.getMessage());
-    if (QueryFailure.isRefusal(failure)) {
+  private Batches.Read<Result> failed(Throwable failure, boolean answering) {
+    Batches.Read<Result> read = Batches.Read.of(failure, answering);
+    if (read instanceof Batches.Read.Refused) {
       log.warn(
-          "batch " + why,
-          "A query for several applications was refused, so they are read alone and then in smaller batches: "
-              + why);
-      return new Batches.Read.Refused<>();
+          "A query for several applications was refused, so they are read alone and then in smaller batches",
+          failure);
+    } else {
+      failing = !answering;
     }
-    boolean answering = answers.get() > answersBefore;
-    failing = !answering;
-    return new Batches.Read.Failed<>(failure, answering && !QueryFailure.isBusy(failure));
+    return read;
   }
 
   /** An application without requests asks alone, because they may have other names by now. */
@@ -270,18 +266,7 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
             .call(answers ->
                 windows
                     .replicas()
-                    .readSizes(
-                        client,
-                        IntStream.range(0, loads.size())
-                            .filter(i ->
-                                cpu
-                                    && answers
-                                        .get(i)
-                                        .filter(own -> !own.series().isEmpty())
-                                        .isPresent())
-                            .mapToObj(loads::get)
-                            .toList(),
-                        tail)));
+                    .readSizes(client, cpu ? withSeries(loads, answers) : List.of(), tail)));
     spans.forEach(span -> parts.addAll(outcomes(sampled, span, tail)));
     return Uni.join()
         .all(parts)
@@ -292,6 +277,13 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
                     result(tail, spans, all.stream().map(one -> one.get(member)).toList())
                         .filter(own -> cpu || !own.load().series().isEmpty()))
                 .toList());
+  }
+
+  private static List<Load> withSeries(List<Load> loads, List<Optional<PrometheusAnswer>> answers) {
+    return IntStream.range(0, loads.size())
+        .filter(i -> answers.get(i).filter(own -> !own.series().isEmpty()).isPresent())
+        .mapToObj(loads::get)
+        .toList();
   }
 
   private Uni<List<Optional<PrometheusAnswer>>> window(SampledBatch batch, TimeGrid tail) {

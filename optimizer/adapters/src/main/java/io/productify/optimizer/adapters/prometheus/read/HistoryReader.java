@@ -51,14 +51,16 @@ public final class HistoryReader {
     this.rhythms = rhythms;
   }
 
-  public Uni<MetricsWindow> read(Load load, TimeGrid grid) {
+  /** Logs a failure, because most callers do not wait for a history. */
+  Uni<MetricsWindow> read(Load load, TimeGrid grid) {
     return background
         .run((client, dialect) ->
             ConventionFinder.within(client, load, grid)
                 .flatMap(found -> rhythms.within(client, found, grid))
                 .flatMap(found -> window(client, found, grid, dialect)))
         .onFailure()
-        .invoke(this::warn);
+        .invoke(failure ->
+            log.warn("The long history cannot be read, the last one stays in use", failure));
   }
 
   private static Uni<MetricsWindow> window(
@@ -131,8 +133,8 @@ public final class HistoryReader {
 
   private static double[] rates(
       PrometheusAnswer answer, Set<String> further, TimeGrid grid, double[] responseSeconds) {
-    double[] resets = SampleSeries.sum(answer.series(RESETS), grid);
-    double[] reporting = SampleSeries.sum(answer.series(REPORTING), grid);
+    double[] resets = answer.sum(RESETS, grid);
+    double[] reporting = answer.sum(REPORTING, grid);
     double[] rates =
         SampleSeries.sum(
             answer.requireWhole().stream()
@@ -152,12 +154,5 @@ public final class HistoryReader {
       last = Double.isNaN(rates[i]) ? last : rates[i];
     }
     return rates;
-  }
-
-  /** Logs the failure here, because most callers do not wait for a history. */
-  private void warn(Throwable failure) {
-    String why = String.valueOf(failure.getMessage());
-    log.warn(
-        "history " + why, "The long history cannot be read, the last one stays in use: " + why);
   }
 }

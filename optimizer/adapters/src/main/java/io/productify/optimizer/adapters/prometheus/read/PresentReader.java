@@ -3,7 +3,8 @@ package io.productify.optimizer.adapters.prometheus.read;
 import io.productify.optimizer.adapters.prometheus.client.OnceLog;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
-import io.productify.optimizer.adapters.prometheus.discovery.Jitter;
+import io.productify.optimizer.adapters.prometheus.discovery.Expiry;
+import io.productify.optimizer.adapters.prometheus.discovery.Findings;
 import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
 import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.adapters.prometheus.promql.NomadSeries;
@@ -14,14 +15,10 @@ import io.productify.optimizer.adapters.prometheus.queries.SourceQueries;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.signals.ReplicaSizes;
 import io.productify.optimizer.adapters.prometheus.signals.SignalReader;
-import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
 import io.productify.optimizer.load.MetricsSource.Size;
 import io.productify.optimizer.load.ScalingTarget;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,14 +32,11 @@ final class PresentReader {
 
   private static final String JUMPING = "jumping";
 
-  /** A size that only prices a replica is worth reading so seldom. */
-  private static final int PRICED_SIZE_SECONDS = 600;
-
   private final QueryApi client;
   private final PrometheusSettings settings;
   private final SignalReader signals;
   private final Rhythms rhythms;
-  private final Map<ScalingTarget, Sized> sizes;
+  private final Findings<ScalingTarget, ReplicaSizes> sizes;
   private final OnceLog log = new OnceLog(PresentReader.class);
 
   record Present(PrometheusAnswer answer, ReplicaSizes sizes) {
@@ -51,8 +45,6 @@ final class PresentReader {
       return answer.value(JUMPING) > 0;
     }
   }
-
-  private record Sized(ReplicaSizes sizes, Instant readAt) {}
 
   /** The parts that a query must have, beside signals and replicas. */
   private record Wanted(boolean sizes, boolean newestOutcomes, boolean rhythm, boolean jumps) {}
@@ -63,8 +55,7 @@ final class PresentReader {
     this.settings = settings;
     this.signals = signals;
     this.rhythms = rhythms;
-    this.sizes =
-        Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(settings.limits().applications()));
+    this.sizes = new Findings<>(settings.limits().applications());
   }
 
   /**
@@ -96,13 +87,11 @@ final class PresentReader {
         pricedSizes(query).orElseGet(() -> sizesOf(query, PrometheusAnswer.NONE)));
   }
 
+  /** A size that only prices a replica is read only now and then. */
   private Optional<ReplicaSizes> pricedSizes(MetricsQuery query) {
-    return Optional.ofNullable(sizes.get(query.target()))
-        .filter(last ->
-            query.size() == Size.OPTIONAL
-                && Duration.between(last.readAt(), query.now()).abs().toSeconds()
-                    < Jitter.of(query.target().app(), PRICED_SIZE_SECONDS))
-        .map(Sized::sizes);
+    return sizes
+        .last(query.target())
+        .filter(_ -> query.size() == Size.OPTIONAL && !sizes.isDue(query.target(), query.now()));
   }
 
   private ReplicaSizes sizesOf(MetricsQuery query, PrometheusAnswer answer) {
@@ -115,7 +104,7 @@ final class PresentReader {
               .formatted(target.task(), target.group()));
     }
     if (query.size() == Size.OPTIONAL && answer.whole() && !answer.equals(PrometheusAnswer.NONE)) {
-      sizes.put(target, new Sized(read, query.now()));
+      sizes.put(target, read, Expiry.usual(target.app(), query.now()));
     }
     return read;
   }

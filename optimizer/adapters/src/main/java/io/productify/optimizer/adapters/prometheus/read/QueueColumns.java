@@ -70,7 +70,7 @@ final class QueueColumns {
   /** Returns the arrivals per second at the points of a window. */
   double[] arrivalsPerSecond(TimeGrid window) {
     List<QueueReading.Partition> partitions = partitions(whole);
-    double[] rates = QueueSamples.missing(window.length());
+    double[] rates = window.missing();
     for (int i = 0; i < rates.length; i++) {
       int point =
           (int)
@@ -168,7 +168,7 @@ final class QueueColumns {
             sum.apply(QueueReading.Partition::done),
             sum.apply(QueueReading.Partition::backlog),
             sum.apply(QueueReading.Partition::held),
-            QueueSamples.missing(grid.length())));
+            grid.missing()));
   }
 
   private static Map<Map<String, String>, double[]> byPart(List<QueueSamples.Column> series) {
@@ -188,7 +188,7 @@ final class QueueColumns {
       Map<Map<String, String>, double[]> offsets,
       Map<Map<String, String>, double[]> allHeld,
       BitSet points) {
-    double[] none = QueueSamples.missing(grid.length());
+    double[] none = grid.missing();
     Map<String, String> part = part(gauge);
     double[] held = allHeld.getOrDefault(part, none);
     double[] offset = offsets.getOrDefault(part, none);
@@ -303,7 +303,7 @@ final class QueueColumns {
 
   /** Adds up those that have a sample. */
   private double[] sum(Collection<double[]> columns) {
-    double[] sum = QueueSamples.missing(grid.length());
+    double[] sum = grid.missing();
     for (double[] values : columns) {
       Arrays.setAll(
           sum, i -> Double.isNaN(values[i]) ? sum[i] : orZero(values[i]) + orZero(sum[i]));

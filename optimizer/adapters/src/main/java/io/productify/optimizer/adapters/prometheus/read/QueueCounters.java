@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.read;
 
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.BitSet;
 import java.util.Collection;
@@ -8,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
-import java.util.stream.IntStream;
 
 /**
  * The increases of some counters or offsets of a queue in each step; {@code NaN} where none has
@@ -44,8 +44,7 @@ record QueueCounters(double[] increases, double[] first, BitSet fell) {
   }
 
   private static QueueCounters none(TimeGrid grid) {
-    return new QueueCounters(
-        QueueSamples.missing(grid.length()), new double[grid.length()], new BitSet());
+    return new QueueCounters(grid.missing(), new double[grid.length()], new BitSet());
   }
 
   /** Returns each counter once, with the highest of its copies. */
@@ -56,13 +55,7 @@ record QueueCounters(double[] increases, double[] first, BitSet fell) {
       Map<String, String> labels = new HashMap<>(counter.labels());
       copyLabels.forEach(labels::remove);
       once.merge(
-          labels,
-          counter.values(),
-          (one, other) ->
-              IntStream.range(0, one.length)
-                  .mapToDouble(
-                      i -> one[i] >= other[i] || Double.isNaN(other[i]) ? one[i] : other[i])
-                  .toArray());
+          labels, counter.values(), (one, other) -> SampleSeries.merged(one, other, Math::max));
     }
     return once.values();
   }

@@ -74,8 +74,7 @@ final class QueueReader {
     Uni<Void> nothing = Uni.createFrom().voidItem();
     return keep(load, grid)
         .filter(unread -> unread.endEpochSecond() == grid.endEpochSecond())
-        .map(unread ->
-            unread.part(Math.max(0, unread.length() - WindowReader.NEWEST_POINTS), unread.length()))
+        .map(WindowReader::newest)
         .map(newest -> readPart(client, load, newest))
         .orElse(nothing)
         .call(() -> keep(load, grid).map(older -> readOlder(load, older)).orElse(nothing))

@@ -47,12 +47,6 @@ record QueueSamples(
     return new QueueSamples(grid, Map.of(), new BitSet(), Optional.empty());
   }
 
-  static double[] missing(int length) {
-    double[] column = new double[length];
-    Arrays.fill(column, Double.NaN);
-    return column;
-  }
-
   /** Returns the series that answer one of the joined queries. */
   List<Column> of(String query) {
     List<Column> found = new ArrayList<>();
@@ -102,7 +96,7 @@ record QueueSamples(
           System.arraycopy(
               values,
               from - shift,
-              all.computeIfAbsent(labels, any -> missing(whole.length())),
+              all.computeIfAbsent(labels, any -> whole.missing()),
               from,
               until - from));
       IntStream.range(from, until).filter(point -> read.get(point - shift)).forEach(known::set);

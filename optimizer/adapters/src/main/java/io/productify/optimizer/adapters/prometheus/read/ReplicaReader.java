@@ -44,7 +44,7 @@ public final class ReplicaReader {
   private static final class Kept {
     private final Roster roster = new Roster();
     private volatile Map<String, Map<String, Replica.Size>> sizes = Map.of();
-    private volatile Expiry ofSizes = new Expiry(0, 0);
+    private volatile Expiry ofSizes = Expiry.PAST;
     private volatile int series;
   }
 

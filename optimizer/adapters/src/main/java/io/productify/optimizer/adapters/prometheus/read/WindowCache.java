@@ -1,6 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.read;
 
-import io.productify.optimizer.adapters.prometheus.discovery.Jitter;
+import io.productify.optimizer.adapters.prometheus.discovery.Expiry;
 import io.productify.optimizer.adapters.prometheus.queries.ScrapedLoad;
 import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.MetricsWindow;
@@ -114,7 +114,7 @@ final class WindowCache {
         known.revised() || known.window().hasGaps()
             ? Math.min(GAP_REFRESH_SECONDS, fullRefreshSeconds)
             : fullRefreshSeconds;
-    return Jitter.of(app, max);
+    return Expiry.jittered(app, max);
   }
 
   /** Remembers a window that was read as a whole. */

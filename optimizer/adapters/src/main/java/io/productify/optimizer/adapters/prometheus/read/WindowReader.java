@@ -75,7 +75,7 @@ public final class WindowReader {
     this.windows =
         new WindowCache(settings.window().fullRefreshSeconds(), settings.limits().applications());
 
-    this.patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
+    this.patience = settings.patience();
     this.scheduler = background.scheduler();
     this.parts = new BackgroundParts(background, windows, patience);
     this.queues = new QueueReader(client, parts, settings);
@@ -101,6 +101,11 @@ public final class WindowReader {
 
   QueryApi client() {
     return client;
+  }
+
+  /** Returns the last minutes of a window. */
+  static TimeGrid newest(TimeGrid whole) {
+    return whole.part(Math.max(0, whole.length() - NEWEST_POINTS), whole.length());
   }
 
   /** Returns the part of a window that is not known yet, or may still change. */
@@ -135,7 +140,7 @@ public final class WindowReader {
     return batched
         .filter(result -> result.tail().length() >= part.length())
         .map(result -> Uni.createFrom().item(() -> scraped(load, part, result)))
-        .orElseGet(() -> query(load, part))
+        .orElseGet(() -> query(client, load, part))
         .flatMap(tail ->
             windows
                 .join(load.key(), tail, whole)
@@ -145,15 +150,14 @@ public final class WindowReader {
 
   /** Reads the whole window, as when its rates need another range. */
   Uni<ScrapedLoad> readWhole(Load load, TimeGrid whole) {
-    Uni<ScrapedLoad> atOnce = Uni.createFrom().deferred(() -> query(load, whole));
+    Uni<ScrapedLoad> atOnce = Uni.createFrom().deferred(() -> query(client, load, whole));
     if (whole.length() <= NEWEST_POINTS) {
       return atOnce.invoke(read -> windows.keep(load.key(), read));
     }
-    TimeGrid newest = whole.part(whole.length() - NEWEST_POINTS, whole.length());
     TimeGrid older = whole.part(0, whole.length() - NEWEST_POINTS);
     BiFunction<QueryApi, TimeGrid, Uni<?>> readPart =
         (by, part) -> query(by, load, part).invoke(read -> windows.fill(load.key(), read));
-    Uni<ScrapedLoad> first = Uni.createFrom().deferred(() -> query(load, newest));
+    Uni<ScrapedLoad> first = Uni.createFrom().deferred(() -> query(client, load, newest(whole)));
     if (load.queries(client.dialect()) instanceof QueueQueries || load.target().isCpu()) {
       return Uni.createFrom().deferred(() -> newestFirst(load, whole, first, readPart));
     }
@@ -197,10 +201,6 @@ public final class WindowReader {
           return quick ? rest : Uni.createFrom().voidItem();
         })
         .map(part -> windows.begin(load.key(), part, whole));
-  }
-
-  private Uni<ScrapedLoad> query(Load load, TimeGrid grid) {
-    return query(client, load, grid);
   }
 
   private Uni<ScrapedLoad> query(QueryApi by, Load load, TimeGrid grid) {
@@ -249,17 +249,16 @@ public final class WindowReader {
     if (load.target().isCpu()) {
       return replicas.window(load, answer, grid, grid);
     }
+    LoadQueries queries = load.queries(client.dialect());
     ScrapedLoad counted =
         ScrapedLoad.of(
             answer, load.series(), grid, load.spans(), windows.pointBefore(load.key(), grid));
     ScrapedLoad read =
-        PoolQueries.of(load.queries(client.dialect()))
+        PoolQueries.of(queries)
             .map(pool -> pool.addTo(counted, answer))
-            .or(() ->
-                ModelQueries.of(load.queries(client.dialect()))
-                    .map(model -> model.addTo(counted, answer)))
+            .or(() -> ModelQueries.of(queries).map(model -> model.addTo(counted, answer)))
             .orElse(counted);
-    return load.queries(client.dialect()) instanceof SourceQueries && load.target().refusalsApart()
+    return queries instanceof SourceQueries && load.target().refusalsApart()
         ? read.ofAccepted(answer, load.series())
         : read;
   }

@@ -3,10 +3,10 @@ package io.productify.optimizer.adapters.prometheus.samples;
 import io.productify.optimizer.adapters.http.BoundedBody;
 import io.productify.optimizer.adapters.prometheus.client.OnceLog;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.discovery.Expiry;
+import io.productify.optimizer.adapters.prometheus.discovery.Findings;
 import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
 import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
@@ -14,7 +14,6 @@ import io.productify.optimizer.adapters.prometheus.queries.Load;
 import io.productify.optimizer.adapters.prometheus.queries.LoadQueries;
 import io.productify.optimizer.adapters.prometheus.samples.SampledLoad.Answers;
 import io.productify.optimizer.adapters.prometheus.settings.ReadLimits;
-import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.Selector;
@@ -61,21 +60,20 @@ public final class SampleReader {
   private final Rhythms rhythms;
   private final int offsetSeconds;
   private final int mostBytes;
-  private final Map<String, Known> known;
+
+  /** It expires with the pause after an answer that was late, refused or of no use. */
+  private final Findings<String, Known> known;
+
   private final OnceLog log = new OnceLog(SampleReader.class);
-  private volatile Probed probed = new Probed(Double.NaN, new Expiry(0, 0));
+  private volatile Probed probed = new Probed(Double.NaN, Expiry.PAST);
 
   private record Probed(double samples, Expiry expiry) {}
 
   /**
    * @param series the most that one selector has had
    * @param steadyEpochSecond the end of the last read, if no counter had gone back for long then
-   * @param pause after an answer that was late, refused or of no use, the time for which the store
-   *     evaluates the queries
    */
-  private record Known(int series, long steadyEpochSecond, Expiry pause) {
-    static final Known NOTHING = new Known(ASSUMED_SERIES, 0, new Expiry(0, 0));
-  }
+  private record Known(int series, long steadyEpochSecond) {}
 
   /** The points of the window, and the spans of the outcomes that end with it. */
   public record Wanted(TimeGrid grid, List<Outcomes.Query> spans, Dialect dialect) {
@@ -103,7 +101,7 @@ public final class SampleReader {
     this.client = client;
     this.rhythms = rhythms;
     this.offsetSeconds = limits.offsetSeconds();
-    this.known = Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(limits.applications()));
+    this.known = new Findings<>(limits.applications());
   }
 
   /** Returns a batch with the answers that the samples of its loads give. */
@@ -145,7 +143,7 @@ public final class SampleReader {
   private List<Part> parts(List<Load> loads, Wanted wanted) {
     List<Part> parts = new ArrayList<>();
     loads.stream()
-        .filter(load -> known(load).pause().isPast(wanted.end()))
+        .filter(load -> known.isDue(load.key(), wanted.end()))
         .collect(
             Collectors.partitioningBy(
                 load -> known(load).steadyEpochSecond() < wanted.grid().startEpochSecond()))
@@ -180,7 +178,7 @@ public final class SampleReader {
   }
 
   private Known known(Load load) {
-    return known.getOrDefault(load.key(), Known.NOTHING);
+    return known.last(load.key()).orElse(new Known(ASSUMED_SERIES, 0));
   }
 
   private Uni<Map<Load, Answers>> read(Part part, boolean closedRanges) {
@@ -193,16 +191,13 @@ public final class SampleReader {
       return Uni.createFrom().item(Map.of());
     }
     List<String> asked = queries.load().counterNames();
-    return Uni.join()
-        .all(texts.stream().map(text -> client.samples(asked, text, part.wanted().end())).toList())
-        .andCollectFailures()
-        .onFailure()
-        .transform(PrometheusClient::joined)
+    return QueryFailure.ofAll(
+            texts.stream().map(text -> client.samples(asked, text, part.wanted().end())).toList())
         .map(answers -> derive(part, queries, answers, closedRanges))
         .onFailure(QueryFailure::isLate)
         .invoke(() -> part.loads().forEach(load -> pause(load, part.wanted().end())))
         .onFailure(QueryFailure::isRefusal)
-        .recoverWithItem(failure -> refused(part, String.valueOf(failure.getMessage())));
+        .recoverWithItem(failure -> refused(part, failure));
   }
 
   /** A load is left to the queries if its series have several names, or a sample is no number. */
@@ -247,18 +242,17 @@ public final class SampleReader {
             sampled.answers().values().stream()
                 .mapToInt(one -> one.series().size())
                 .reduce(1, Math::max),
-            sampled.neverWentBack() ? wanted.grid().endEpochSecond() : 0,
-            Known.NOTHING.pause()));
+            sampled.neverWentBack() ? wanted.grid().endEpochSecond() : 0),
+        Expiry.PAST);
     if (sampled.keepsItsRhythm(wanted.grid())) {
       rhythms.confirm(load.app(), wanted.end().plusSeconds(offsetSeconds));
     }
   }
 
-  private Map<Load, Answers> refused(Part part, String why) {
+  private Map<Load, Answers> refused(Part part, Throwable failure) {
     log.warn(
-        "samples " + why,
-        "The samples of some loads cannot be read, so Prometheus computes their rates, which costs it more: "
-            + why);
+        "The samples of some loads cannot be read, so Prometheus computes their rates, which costs it more",
+        failure);
     part.loads().forEach(load -> pause(load, part.wanted().end()));
     return Map.of();
   }
@@ -266,6 +260,6 @@ public final class SampleReader {
   /** Its series may be many, so it is tried again in a part of its own. */
   private void pause(Load load, Instant now) {
     int series = Math.max(known(load).series(), PART_BYTES / BYTES_OF_LABELS / 2);
-    known.put(load.key(), new Known(series, 0, Expiry.usual(load.app(), now)));
+    known.put(load.key(), new Known(series, 0), Expiry.usual(load.app(), now));
   }
 }

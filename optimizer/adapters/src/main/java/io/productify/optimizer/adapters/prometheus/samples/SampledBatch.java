@@ -1,7 +1,7 @@
 package io.productify.optimizer.adapters.prometheus.samples;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
+import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.adapters.prometheus.queries.ListQuery;
 import io.productify.optimizer.adapters.prometheus.queries.Load;
@@ -50,11 +50,7 @@ public record SampledBatch(
     byNames.forEach((names, some) ->
         asked.add(SteadyFirst.send(some, dialect, write.andThen(all -> all.without(names)), ask)));
     List<Load> order = byNames.values().stream().flatMap(List::stream).toList();
-    return Uni.join()
-        .all(asked)
-        .andCollectFailures()
-        .onFailure()
-        .transform(PrometheusClient::joined)
+    return QueryFailure.ofAll(asked)
         .map(groups -> groups.stream().flatMap(List::stream).toList())
         .map(answers ->
             loads.stream()

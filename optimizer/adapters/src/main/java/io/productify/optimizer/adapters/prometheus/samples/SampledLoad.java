@@ -104,7 +104,7 @@ public record SampledLoad(
     double[] idleCount = sum(withoutWork(count), lasting, grid);
     Arrays.setAll(spent, i -> spent[i] / unitsPerSecond);
     Arrays.setAll(idle, i -> idle[i] / idleCount[i] / unitsPerSecond);
-    double[] imbalance = merged(busy, Math::max, grid);
+    double[] imbalance = SampleSeries.merged(busy, Math::max, grid);
     Arrays.setAll(imbalance, i -> imbalance[i] / mean(busy, i));
     return Map.of(
         names.nameOf(LoadQueries.RESPONSE_SECONDS),
@@ -140,9 +140,9 @@ public record SampledLoad(
     for (List<Selector> counters : queries.ofReporters()) {
       Map<List<String>, double[]> each =
           by(PromQl.REPORTER_LABELS, columns(samples(counters), reports, grid), Math::min);
-      counts.add(merged(each.values(), Double::sum, grid));
+      counts.add(SampleSeries.merged(each.values(), Double::sum, grid));
     }
-    return merged(counts, (first, later) -> first, grid);
+    return SampleSeries.merged(counts, (first, later) -> first, grid);
   }
 
   /**
@@ -257,13 +257,13 @@ public record SampledLoad(
   }
 
   private double[] sum(List<SampleSeries> series, AtPoint rate, TimeGrid grid) {
-    return merged(ofTargets(series, rate, grid), Double::sum, grid);
+    return SampleSeries.merged(ofTargets(series, rate, grid), Double::sum, grid);
   }
 
   /** Follows {@link ScrapeTargets#ratesBy}. */
   private List<double[]> ofTargets(List<SampleSeries> series, AtPoint rate, TimeGrid grid) {
     return copies(series, rate, grid).stream()
-        .map(copies -> merged(copies, Math::max, grid))
+        .map(copies -> SampleSeries.merged(copies, Math::max, grid))
         .toList();
   }
 
@@ -296,30 +296,14 @@ public record SampledLoad(
   private static Map<List<String>, double[]> by(
       List<String> labels, List<SampleSeries> columns, DoubleBinaryOperator merge) {
     Map<List<String>, double[]> groups = new LinkedHashMap<>();
-    columns.forEach(
-        one -> groups.merge(values(one, labels), one.values(), (a, b) -> merged(a, b, merge)));
+    columns.forEach(one ->
+        groups.merge(
+            values(one, labels), one.values(), (a, b) -> SampleSeries.merged(a, b, merge)));
     return groups;
   }
 
   private static List<String> values(SampleSeries one, List<String> labels) {
     return labels.stream().map(one::label).toList();
-  }
-
-  private static double[] merged(
-      Collection<double[]> columns, DoubleBinaryOperator merge, TimeGrid grid) {
-    return columns.stream().reduce(grid.missing(), (a, b) -> merged(a, b, merge));
-  }
-
-  /** As in an aggregation, a column without a value at a point is left out there. */
-  private static double[] merged(double[] a, double[] b, DoubleBinaryOperator merge) {
-    double[] both = new double[a.length];
-    Arrays.setAll(
-        both,
-        i ->
-            Double.isNaN(a[i])
-                ? b[i]
-                : Double.isNaN(b[i]) ? a[i] : merge.applyAsDouble(a[i], b[i]));
-    return both;
   }
 
   private static double mean(Collection<double[]> columns, int point) {

@@ -3,6 +3,7 @@ package io.productify.optimizer.adapters.prometheus.settings;
 import io.productify.optimizer.adapters.prometheus.client.Endpoint;
 import io.productify.optimizer.adapters.prometheus.promql.RateSpans;
 import io.productify.optimizer.load.TimeGrid;
+import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -37,5 +38,10 @@ public record PrometheusSettings(
   /** Returns the points of the window that a request reads. */
   public TimeGrid windowAt(Instant now) {
     return window.gridEndingAt(now.minusSeconds(limits.offsetSeconds()));
+  }
+
+  /** Returns how long a plan waits for a read that it can do without. */
+  public Duration patience() {
+    return Duration.ofMillis(endpoint.timeoutMs()).dividedBy(2);
   }
 }

@@ -1,8 +1,8 @@
 package io.productify.optimizer.adapters.prometheus.signals;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSeries;
@@ -77,7 +77,7 @@ public record NodeReader(QueryApi client, SignalSettings settings) {
         .collectFailures()
         .with(NodeReader::joined)
         .onFailure()
-        .transform(PrometheusClient::joined);
+        .transform(QueryFailure::joined);
   }
 
   private Uni<Map<String, Double>> byNode(String metric, String query, Instant now) {

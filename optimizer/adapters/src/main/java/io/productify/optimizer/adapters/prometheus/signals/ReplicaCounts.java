@@ -120,17 +120,10 @@ public record ReplicaCounts(ScalingTarget target, LoadQueries load, int span) {
   private String workload(Map.Entry<String, String> kind, String name) {
     Selector gauge =
         new Selector(kind.getValue(), List.of(new LabelMatcher(kind.getKey(), "=", name)));
-    String namespace = target.identity().namespace();
+
     String exported = Naming.EXPORTED + NomadSeries.NAMESPACE;
     Stream<Selector> series =
-        namespace.isEmpty()
-            ? Stream.of(gauge)
-            : Stream.of(
-                gauge.where(List.of(new LabelMatcher(exported, "=", namespace))),
-                gauge.where(
-                    List.of(
-                        new LabelMatcher(exported, "=", ""),
-                        new LabelMatcher(NomadSeries.NAMESPACE, "=", namespace))));
+        PromQl.whereExported(gauge, NomadSeries.NAMESPACE, target.identity().namespace());
     String each =
         "max %s (%s)"
             .formatted(

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** Joins the queries of all signals of an application, and reads their answer. */
@@ -53,12 +54,11 @@ public final class SignalReader {
 
   /** Returns the queries by their names. */
   public Map<String, String> queries(Load load, Dialect dialect, Duration warmUp) {
-    ScalingTarget target = load.target();
     SignalQueries written = new SignalQueries(prometheus, load, settings, dialect);
     Map<String, String> queries = new LinkedHashMap<>();
-    written.of(target, warmUp).forEach((signal, text) -> queries.put(signal.label(), text));
-    written.newestSample(target).ifPresent(query -> queries.put(MEASURED_AT, query));
-    queries.put(JOBS, written.jobs(target));
+    written.of(warmUp).forEach((signal, text) -> queries.put(signal.label(), text));
+    written.newestSample().ifPresent(query -> queries.put(MEASURED_AT, query));
+    queries.put(JOBS, written.jobs());
     return queries;
   }
 
@@ -74,33 +74,24 @@ public final class SignalReader {
       List<String> asked,
       Function<Dialect, Map<String, String>> queries,
       Instant now) {
-    return client.inDialect(
-        dialect -> together(client, asked, new Written(queries.apply(dialect), dialect), now));
-  }
-
-  /** Queries with their dialect. Another answer may change the client's while they are written. */
-  private record Written(Map<String, String> queries, Dialect dialect) {}
-
-  private Uni<PrometheusAnswer> together(
-      QueryApi client, List<String> asked, Written written, Instant now) {
-    Map<String, String> queries = written.queries();
-    Dialect assumed = written.dialect();
-    if (queries.isEmpty()) {
-      return Uni.createFrom().item(PrometheusAnswer.NONE);
-    }
-    return client
-        .instant(asked, queries, now)
-        .onFailure(failure -> QueryFailure.isTooMuch(failure) && client.dialect().equals(assumed))
-        .recoverWithUni(refusal ->
-            Uni.join()
-                .all(queries.entrySet().stream().map(one -> alone(client, one, now)).toList())
-                .andFailFast()
-                // A store that found the whole too long names its dialect only now.
-                .call(() ->
-                    client.dialect().equals(assumed)
-                        ? Uni.createFrom().voidItem()
-                        : Uni.createFrom().failure(refusal))
-                .map(answers -> PrometheusAnswer.joined(asked, answers)));
+    return client.inDialect(dialect -> {
+      // Another answer may change the client's dialect while they are written.
+      Map<String, String> written = queries.apply(dialect);
+      BooleanSupplier inThisDialect = () -> client.dialect().equals(dialect);
+      return client
+          .instant(asked, written, now)
+          .onFailure(failure -> QueryFailure.isTooMuch(failure) && inThisDialect.getAsBoolean())
+          .recoverWithUni(refusal ->
+              Uni.join()
+                  .all(written.entrySet().stream().map(one -> alone(client, one, now)).toList())
+                  .andFailFast()
+                  // A store that found the whole too long names its dialect only now.
+                  .call(() ->
+                      inThisDialect.getAsBoolean()
+                          ? Uni.createFrom().voidItem()
+                          : Uni.createFrom().failure(refusal))
+                  .map(answers -> PrometheusAnswer.joined(asked, answers)));
+    });
   }
 
   private Uni<PrometheusAnswer> alone(

@@ -25,8 +25,8 @@ class ThrottledClientTest {
               sentMillis.add(scheduler.millis());
               if (scheduler.instant().getEpochSecond() < seconds) {
                 throw QueryFailure.ofStatus(status)
-                    .map(kind -> PrometheusClient.unusable(List.of("up"), "", kind))
-                    .orElseGet(() -> PrometheusClient.unusable(List.of("up"), ""));
+                    .map(kind -> QueryFailure.unusable(List.of("up"), "", kind))
+                    .orElseGet(() -> QueryFailure.unusable(List.of("up"), ""));
               }
               return PrometheusAnswer.NONE;
             });

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.adapters.prometheus.client.Access;
 import io.productify.optimizer.adapters.prometheus.client.Endpoint;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
@@ -49,7 +49,7 @@ class SignalReaderTest {
       if (promQl.contains("histogram_count")) {
         return Uni.createFrom()
             .failure(
-                PrometheusClient.unusable(
+                QueryFailure.unusable(
                     asked, "status 422, the query is invalid there or too large"));
       }
       answered.add(promQl);

@@ -2,24 +2,24 @@ package io.productify.optimizer.adapters.prometheus.read;
 
 import io.productify.optimizer.adapters.prometheus.client.OnceLog;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
-import io.productify.optimizer.adapters.prometheus.client.PrometheusClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
-import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.client.ReadingQueue;
-import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.discovery.Expiry;
+import io.productify.optimizer.adapters.prometheus.discovery.Findings;
 import io.productify.optimizer.adapters.prometheus.promql.Grouping;
 import io.productify.optimizer.adapters.prometheus.queries.ListQuery;
+import io.productify.optimizer.adapters.prometheus.queries.Load;
 import io.productify.optimizer.adapters.prometheus.queries.OwnSeries;
 import io.productify.optimizer.adapters.prometheus.queries.ResourceQueries;
+import io.productify.optimizer.adapters.prometheus.queries.ScrapedLoad;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.ResourceSeries;
 import io.productify.optimizer.load.BoundedMap;
+import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
@@ -28,22 +28,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * Reads the last minutes of the resources that replicas export, in batches. A shared query finds
- * every few minutes which of them an application has, and only those are read for its plans. No
- * plan fails or waits long for it. Bounded and thread-safe.
+ * Reads the last minutes of the secondary metrics of a load, in batches: the CPU of its replicas,
+ * and the resources that they export. Whatever they lack is looked for every few minutes. No plan
+ * fails or waits long for it. Bounded and thread-safe.
  */
-final class ResourceReader implements Batches.Reader<ResourceReader.Question, PrometheusAnswer> {
+final class SecondaryReader implements Batches.Reader<SecondaryReader.Question, PrometheusAnswer> {
 
   /** All applications are searched at each multiple of this time, so that they share the query. */
   private static final int SEARCH_SECONDS = 300;
 
-  /** Its queries have a queue of their own, so that no load waits behind them. */
+  private static final String NO_RESOURCES =
+      "The workers of the replicas cannot be read, plans go on without them";
+
+  /** The queries of resources have a queue of their own, so that no load waits behind them. */
   private static final int QUERIES_AT_ONCE = 4;
 
   /** A counter books a request when it ends, so single points can exceed a true limit. */
@@ -55,17 +59,20 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
 
   private final QueryApi client;
   private final PrometheusSettings settings;
+  private final WindowReader windows;
+  private final FleetReader fleet;
   private final ReadingQueue ofLoads;
   private final ReadingQueue queue;
   private final Batches<Question, PrometheusAnswer> searches;
   private final Batches<Question, PrometheusAnswer> uses;
-  private final Map<String, Found> found;
+  private final Findings<String, List<ResourceSeries>> found;
+  private final Findings<String, Boolean> hasCpu;
   private final Map<List<String>, Double> exceededLimits;
 
   /** The number of answers so far, which tells a heavy batch from an overloaded store. */
   private final AtomicLong answered = new AtomicLong();
 
-  private final OnceLog log = new OnceLog(ResourceReader.class);
+  private final OnceLog log = new OnceLog(SecondaryReader.class);
 
   /**
    * @param searching whether it asks which of the resources exist, or else for their use
@@ -76,20 +83,57 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
     }
   }
 
-  private record Found(List<ResourceSeries> resources, Expiry expiry) {}
-
-  ResourceReader(QueryApi client, PrometheusSettings settings, ReadingQueue ofLoads) {
+  SecondaryReader(
+      PrometheusSettings settings, WindowReader windows, FleetReader fleet, ReadingQueue ofLoads) {
     // An application may be searched by its load and by its pods.
     int capacity = 2 * settings.limits().applications();
-    this.client = client;
+    this.client = windows.client();
+    this.windows = windows;
+    this.fleet = fleet;
     this.settings = settings;
     this.ofLoads = ofLoads;
     this.queue =
         new ReadingQueue(QUERIES_AT_ONCE, settings.endpoint().timeoutMs(), ofLoads.scheduler());
     this.searches = new Batches<>(capacity, this);
     this.uses = new Batches<>(capacity, this);
-    this.found = Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(capacity));
+    this.found = new Findings<>(capacity);
+    this.hasCpu = new Findings<>(settings.limits().applications());
     this.exceededLimits = Collections.synchronizedMap(BoundedMap.leastRecentlyUsed(capacity));
+  }
+
+  /**
+   * @param afterAlone runs when its series were read without a batch
+   */
+  CompletionStage<Optional<MetricsWindow>> cpu(Load load, Instant now, Runnable afterAlone) {
+    if (!hasCpu.isDue(load.key(), now)) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
+    TimeGrid grid = WindowReader.newest(settings.windowAt(now));
+    Uni<Optional<MetricsWindow>> read =
+        fleet
+            .resultOf(new FleetReader.Question(load, grid, Optional.empty()))
+            .flatMap(batched ->
+                batched.isPresent()
+                    ? present(load, now, windows.read(load, grid, batched))
+                    : alone(load, grid, now, afterAlone));
+    return soon(read, Optional.empty(), "The CPU cannot be read, plans use only the requests");
+  }
+
+  /** While loads wait for their readings, it is left to the batch of the next step. */
+  private Uni<Optional<MetricsWindow>> alone(
+      Load load, TimeGrid grid, Instant now, Runnable after) {
+    return ofLoads.hasBacklog()
+        ? Uni.createFrom().item(Optional.empty())
+        : present(load, now, ofLoads.run(() -> windows.read(load, grid, Optional.empty())))
+            .invoke(window -> window.ifPresent(any -> after.run()));
+  }
+
+  private Uni<Optional<MetricsWindow>> present(Load load, Instant now, Uni<ScrapedLoad> read) {
+    Expiry search = Expiry.atNextMultiple(SEARCH_SECONDS, now.getEpochSecond());
+    return read.map(
+            scraped -> Optional.of(scraped.window()).filter(any -> !any.present().isEmpty()))
+        .invoke(
+            cpu -> hasCpu.put(load.key(), cpu.isPresent(), cpu.isEmpty() ? search : Expiry.PAST));
   }
 
   /**
@@ -97,17 +141,18 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
    *
    * @param ways may throw, which is logged like a failed query
    */
-  CompletionStage<List<ResourceUse>> read(Supplier<List<OwnSeries>> ways, Instant now) {
-    TimeGrid whole = settings.windowAt(now);
-    TimeGrid grid =
-        whole.part(Math.max(0, whole.length() - WindowReader.NEWEST_POINTS), whole.length());
-    Uni<List<ResourceUse>> read =
-        Uni.createFrom().deferred(() -> first(ways.get(), grid)).onFailure().invoke(this::warn);
-    Duration patience = Duration.ofMillis(settings.endpoint().timeoutMs()).dividedBy(2);
+  CompletionStage<List<ResourceUse>> resources(Supplier<List<OwnSeries>> ways, Instant now) {
+    TimeGrid grid = WindowReader.newest(settings.windowAt(now));
+    return soon(Uni.createFrom().deferred(() -> first(ways.get(), grid)), List.of(), NO_RESOURCES);
+  }
+
+  /** A read that is late goes on, and serves the next plan. */
+  private <T> CompletionStage<T> soon(Uni<T> read, T otherwise, String warning) {
+    Uni<T> logged = read.onFailure().invoke(failure -> log.warn(warning, failure));
     return queue
         .scheduler()
-        .within(patience, read.subscribeAsCompletionStage().copy())
-        .exceptionally(failure -> List.of());
+        .within(settings.patience(), logged.subscribeAsCompletionStage().copy())
+        .exceptionally(failure -> otherwise);
   }
 
   /** Returns the labels by which the series of any resource may name a service. */
@@ -147,21 +192,22 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
   /** After a failed search the last result stays, and the search is soon repeated. */
   private Uni<List<ResourceSeries>> exported(Question search) {
     String key = search.own().key();
-    Found known = found.get(key);
-    List<ResourceSeries> last = known == null ? List.of() : known.resources();
-    if (known != null && !known.expiry().isPast(search.end())) {
+    List<ResourceSeries> last = found.last(key).orElse(List.of());
+    if (!found.isDue(key, search.end())) {
       return Uni.createFrom().item(last);
     }
     long end = search.grid().endEpochSecond();
     Expiry expiry = Expiry.atNextMultiple(SEARCH_SECONDS, end);
     return answer(searches, Math.floorDiv(end, SEARCH_SECONDS), search)
-        .map(answer -> answer.map(own -> new Found(firstOfEachName(search, own), expiry)))
+        .map(answer -> answer.map(own -> firstOfEachName(search, own)))
+        .invoke(next -> next.ifPresent(resources -> found.put(key, resources, expiry)))
+        .map(next -> next.orElse(last))
         .onFailure()
-        .invoke(this::warn)
-        .onFailure()
-        .recoverWithItem(Optional.of(new Found(last, expiry.soon())))
-        .invoke(next -> next.ifPresent(result -> found.put(key, result)))
-        .map(next -> next.map(Found::resources).orElse(last));
+        .recoverWithItem(failure -> {
+          log.warn(NO_RESOURCES, failure);
+          found.put(key, last, expiry.soon());
+          return last;
+        });
   }
 
   private static List<ResourceSeries> firstOfEachName(Question search, PrometheusAnswer answer) {
@@ -182,8 +228,8 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
   }
 
   private ResourceUse use(Question question, ResourceSeries resource, PrometheusAnswer answer) {
-    double[] busy = column(answer.series(ResourceQueries.busy(resource)), question.grid());
-    double[] limits = column(answer.series(ResourceQueries.limit(resource)), question.grid());
+    double[] busy = answer.sum(ResourceQueries.busy(resource), question.grid());
+    double[] limits = answer.sum(ResourceQueries.limit(resource), question.grid());
     double limit =
         Arrays.stream(limits)
             .filter(Double::isFinite)
@@ -199,10 +245,6 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
     boolean exceeded = Double.valueOf(limit).equals(exceededLimits.get(key));
     return new ResourceUse(
         resource.name(), exceeded ? Double.NaN : limit, busy, resource.holdsRequests());
-  }
-
-  private static double[] column(List<SampleSeries> series, TimeGrid grid) {
-    return series.isEmpty() ? grid.missing() : series.get(0).onto(grid);
   }
 
   /** Returns the answer of a batch, or else its own; empty while others wait for theirs. */
@@ -259,21 +301,7 @@ final class ResourceReader implements Batches.Reader<ResourceReader.Question, Pr
         .<Batches.Read<PrometheusAnswer>>map(
             answers -> new Batches.Read.Answered<>(answers.stream().map(Optional::of).toList()))
         .onFailure()
-        .recoverWithItem(
-            failure -> failed(PrometheusClient.joined(failure), answered.get() > before))
+        .recoverWithItem(failure -> Batches.Read.of(failure, answered.get() > before))
         .subscribeAsCompletionStage();
-  }
-
-  private static Batches.Read<PrometheusAnswer> failed(Throwable failure, boolean answering) {
-    return QueryFailure.isRefusal(failure)
-        ? new Batches.Read.Refused<>()
-        : new Batches.Read.Failed<>(failure, answering && !QueryFailure.isBusy(failure));
-  }
-
-  private void warn(Throwable failure) {
-    String why = String.valueOf(PrometheusClient.joined(failure).getMessage());
-    log.warn(
-        "resources " + why,
-        "The workers of the replicas cannot be read, plans go on without them: " + why);
   }
 }
