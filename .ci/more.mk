@@ -1,5 +1,5 @@
-# Targets that are rarely needed, and other names for those of the Makefile. make help-all lists them.
-.PHONY: help-all demo-swarm bundle sbom format picture replay
+# Targets that are rarely needed. make help-all lists them.
+.PHONY: help-all demo-swarm bundle sbom format picture
 
 help-all: help
 	@printf '\nOther targets\n'
@@ -28,12 +28,3 @@ picture: #- take docs/images/console.png again, from the running demo (needs Chr
 	@e2e/parts install
 	@$(MVN) verify -pl e2e -Dtest=DemoPicture
 	@ls -l docs/images/console.png
-
-replay:
-	@bench/run replay
-
-bench-%:
-	@bench/run $*
-
-test-%:
-	@e2e/run $* $(TEST_ARGS)

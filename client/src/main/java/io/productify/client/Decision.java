@@ -17,14 +17,9 @@ public record Decision(Plan plan, Json answer, String application) {
     return answer.has("cost_breakdown");
   }
 
-  /**
-   * Returns the count that the optimizer would run in observe mode; empty if it has no plan. An
-   * older optimizer ignores a request to observe, and answers with that count.
-   */
+  /** Returns the count that the optimizer would run in observe mode; empty if it has no plan. */
   public Optional<Integer> recommended() {
-    return PlanJson.wholeNumber(answer.at("recommended"), Limits.MAX_COUNT)
-        .or(() ->
-            Optional.of(plan.desired().get(0)).filter(any -> !plan.noChange() && !plan.fallback()));
+    return PlanJson.wholeNumber(answer.at("recommended"), Limits.MAX_COUNT);
   }
 
   /** Returns the pool that needs another machine for this application, if any. */

@@ -28,7 +28,7 @@ public record Plan(
    * What the optimizer says of its plan. A text that it leaves out is empty.
    *
    * @param reason all that the count follows from
-   * @param shortReason the decision and its one cause; empty from an older optimizer
+   * @param shortReason the decision and its one cause
    * @param decisionId key of the decision in the optimizer's log
    * @param regime the load's pattern in one word
    * @param driftScore drift of the forecast since its last fit, 0 for none

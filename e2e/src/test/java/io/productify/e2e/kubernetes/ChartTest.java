@@ -31,6 +31,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The chart with a real Helm and API server. Its pods run in {@link RealPods}. */
 @Tag("kubernetes")
@@ -231,37 +232,23 @@ class ChartTest {
 
   /** Helm 3 applies on the client, and Helm 4 on the server. */
   @ParameterizedTest
-  @CsvSource({
-    "9951f2bf, false",
-    "9951f2bf, true",
-    "ceeef472, false",
-    "ceeef472, true",
-    "382c7073, false",
-    "382c7073, true",
-    "06ccf107, false",
-    "06ccf107, true",
-    "65656c0d, false",
-    "65656c0d, true"
-  })
-  void theReleasedChartIsUpgradedInPlace(String release, boolean serverSide) {
+  @ValueSource(booleans = {false, true})
+  void theReleasedChartIsUpgradedInPlace(boolean serverSide) {
     uninstall();
     plane.run("kubectl", "delete crd productifyautoscalers.productify.io").orThrow();
-    Path released = SCENE.parts().home().resolve("optimizer/releases/" + release + "/chart.tgz");
+    Path released = SCENE.parts().home().resolve("optimizer/releases/65656c0d/chart.tgz");
     plane
         .run(
             "helm",
             "install productify %s --namespace productify --server-side=%s %s"
                 .formatted(released, serverSide, URL))
         .orThrow();
-    if (plane.token().isEmpty()) {
-      // From ceeef472 on, the controller draws the token, and not Helm.
-      try (ChildProcess first =
-          cluster.startController("--token-secret=productify-token").awaitLead().process()) {
-        first.stop();
-      }
+    try (ChildProcess first =
+        cluster.startController("--token-secret=productify-token").awaitLead().process()) {
+      first.stop();
     }
     String token = plane.token();
-    Workload old = cluster.deployment("old-" + release + "-" + serverSide).create(1, 0);
+    Workload old = cluster.deployment("old-" + serverSide).create(1, 0);
     Await.until("the definition", () -> plane.api.has(old.resources()));
     old.autoscale("static: {numServers: 3}");
     plane.api.patch(

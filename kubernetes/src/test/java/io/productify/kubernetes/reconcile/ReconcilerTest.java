@@ -322,6 +322,7 @@ class ReconcilerTest {
 
     at(1, plan(8));
     assertThat(condition(0)).isEqualTo("Observing");
+    at(16, observed(8));
     assertThat(cluster.status.number("recommendedReplicas")).isEqualTo(8);
     at(3600, NO_METRICS);
 

@@ -41,9 +41,6 @@ public final class DecisionMetrics implements DecisionListener {
   /** Label of the time for all stages together. */
   private static final String TOTAL = "total";
 
-  /** The other label of the stage {@code commit}, which dashboards may use. */
-  private static final String RECORD = "record";
-
   private static final int MAX_LOGGED = 1000;
   private static final int LONGEST_WARNING = 300;
 
@@ -74,7 +71,6 @@ public final class DecisionMetrics implements DecisionListener {
     this.gauges = new AppGauges(meters, config.servingCapacity());
     Arrays.stream(Stage.values()).map(Stage::label).forEach(this::timer);
     timer(TOTAL);
-    timer(RECORD);
     Series.exported().stream().forEach(this::missing);
     Arrays.stream(Correction.Kind.values()).forEach(this::corrections);
     Arrays.stream(Plan.Note.Kind.values()).filter(DecisionMetrics::isRemark).forEach(this::remarks);
@@ -155,7 +151,6 @@ public final class DecisionMetrics implements DecisionListener {
   @Override
   public void timed(Map<Stage, Double> stageMillis) {
     stageMillis.forEach((stage, millis) -> timer(stage.label()).record(duration(millis)));
-    timer(RECORD).record(duration(stageMillis.getOrDefault(Stage.COMMIT, 0.0)));
     timer(TOTAL).record(duration(stageMillis.values().stream().mapToDouble(time -> time).sum()));
   }
 

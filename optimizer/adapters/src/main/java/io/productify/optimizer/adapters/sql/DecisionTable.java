@@ -31,8 +31,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tables {@code decisions}, and {@code decision_shadows} with the plans of shadow engines. */
@@ -131,9 +129,6 @@ final class DecisionTable {
           slo("lost_percent", slo -> slo.measured().map(SloStatus.Counted::lost).orElse(null)),
           new Column("host_signal", d -> d.triggers().hostSignal().orElse(null)),
           new Column("stage_millis", d -> Cells.millis(d.method().stageMillis())));
-
-  private static final List<String> OUTCOME_COLUMNS =
-      List.of("outcome_before", "outcome_asked", "outcome_after", "outcome_error");
 
   /** Replaces a row that exists already, because a write that failed half-way is repeated. */
   private static final String UPSERT =
@@ -266,22 +261,6 @@ final class DecisionTable {
       Cells.update(
           connection, "delete from decision_shadows where decision_id" + marks, ids.toArray());
     }
-  }
-
-  /**
-   * Returns the table for a query. A reader changes no schema, so the columns that the store of an
-   * earlier release lacks are added as nulls.
-   */
-  static String withAllColumns(Connection connection) throws SQLException {
-    Set<String> present = Schema.columns(connection, "decisions");
-    String nulls =
-        Stream.concat(COLUMNS.stream().map(Column::name), OUTCOME_COLUMNS.stream())
-            .filter(name -> !present.contains(name))
-            .map(name -> ", null as " + name)
-            .collect(Collectors.joining());
-    return nulls.isEmpty()
-        ? "decisions"
-        : "(select *%s from decisions) as decisions".formatted(nulls);
   }
 
   /** Reads the current row of {@code decisions}; the plans of shadow engines are added later. */

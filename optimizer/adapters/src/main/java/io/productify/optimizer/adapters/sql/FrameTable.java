@@ -6,7 +6,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.function.Predicate;
 
 /** The table {@code recorded_frames}. Each read opens its own connection. */
 public record FrameTable(Database database) implements FrameStore {
-  private static final int SINCE_SCHEMA = 11;
   private static final String UPSERT =
       Cells.upsert(
           "recorded_frames",
@@ -60,11 +58,8 @@ public record FrameTable(Database database) implements FrameStore {
 
   @Override
   public void read(ScalingTarget target, Instant until, Predicate<List<byte[]>> wantsMore) {
-    try (Connection connection = database.openForReading();
-        Statement any = connection.createStatement()) {
-      if (Schema.version(any) < SINCE_SCHEMA) {
-        return;
-      }
+    try (Connection connection = database.openForReading()) {
+      Schema.requireReadable(connection);
       for (String segment : segments(connection, target, until)) {
         List<byte[]> bodies = bodies(connection, segment, until);
         if (!bodies.isEmpty() && !wantsMore.test(bodies)) {

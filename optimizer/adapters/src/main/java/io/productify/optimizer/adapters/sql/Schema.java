@@ -21,6 +21,9 @@ final class Schema {
   /** Number of the newest file. */
   static final int VERSION = 11;
 
+  /** Number of the newest file that has changed what a reader selects. */
+  private static final int READABLE = 11;
+
   /** Key of the lock that lets only one instance create tables at a time. */
   private static final long LOCK = 7_265_113_004L;
 
@@ -56,6 +59,15 @@ final class Schema {
     }
   }
 
+  /** A reader changes no schema, so it refuses a database that lacks a table or a column. */
+  static void requireReadable(Connection connection) throws SQLException {
+    try (Statement statement = connection.createStatement()) {
+      if (version(statement) < READABLE) {
+        throw new SQLException("its schema is out of date; start the optimizer on it once");
+      }
+    }
+  }
+
   /** Returns the names of the columns that a table has. */
   static Set<String> columns(Connection connection, String table) throws SQLException {
     try (Statement statement = connection.createStatement();
@@ -68,7 +80,7 @@ final class Schema {
     }
   }
 
-  static int version(Statement statement) throws SQLException {
+  private static int version(Statement statement) throws SQLException {
     try (ResultSet result =
         statement.executeQuery("select coalesce(max(version), 0) from decision_log_version")) {
       result.next();

@@ -65,12 +65,10 @@ public final class SqlDecisionLog implements DecisionLog {
   /** Returns the selected decisions with the plans of their shadow engines. */
   private List<DecisionSummary> decisions(String selection, List<Object> values) {
     try (Connection connection = database.openForReading()) {
+      Schema.requireReadable(connection);
       Map<String, DecisionSummary> byId = new LinkedHashMap<>();
       try (PreparedStatement statement =
-              prepared(
-                  connection,
-                  "select * from " + DecisionTable.withAllColumns(connection) + selection,
-                  values);
+              prepared(connection, "select * from decisions" + selection, values);
           ResultSet row = statement.executeQuery()) {
         while (row.next()) {
           byId.put(row.getString("id"), DecisionTable.read(row));

@@ -13,7 +13,7 @@ import java.sql.Statement;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 
-/** The stores that releases have written; {@code releases/README.md} of the resources says how. */
+/** The stores that releases have written; {@code optimizer/releases/README.md} says how. */
 public final class ReleasedStore {
 
   private ReleasedStore() {}

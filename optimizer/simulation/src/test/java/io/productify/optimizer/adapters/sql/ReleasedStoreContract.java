@@ -1,6 +1,7 @@
 package io.productify.optimizer.adapters.sql;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -46,9 +47,8 @@ abstract class ReleasedStoreContract {
   @ParameterizedTest
   @ValueSource(
       strings = {"dca8f1a", "eb7befb", "9951f2bf", "ceeef472", "382c7073", "06ccf107", "65656c0d"})
-  void allRowsAreReadBeforeAndAfterTheUpdate(String release) throws SQLException, IOException {
+  void allRowsAreReadAfterTheUpdate(String release) throws SQLException, IOException {
     Database database = writtenBy(release);
-    assertRows(release, database);
     try (Store store = new Store(database)) {
       assertThat(StoreContract.facts(store, 10))
           .contains(
@@ -56,6 +56,15 @@ abstract class ReleasedStoreContract {
               new StateRecord.ReplicaSize("web", "", "server", new Allocation(500, 256 << 20)));
     }
     assertRows(release, database);
+  }
+
+  @Test
+  void withoutTheUpdateTheLastReleaseIsReadAndAnOlderOneNamesTheRemedy()
+      throws SQLException, IOException {
+    assertRows("65656c0d", writtenBy("65656c0d"));
+    SqlDecisionLog old = new SqlDecisionLog(writtenBy("382c7073"));
+    assertThatThrownBy(() -> old.find(Decisions.all(1)))
+        .hasMessageContaining("start the optimizer on it once");
   }
 
   private static void assertRows(String release, Database database) throws IOException {

@@ -114,7 +114,7 @@ final class BacktestConditions {
   private int startupSteps = 1;
 
   @Option(
-      names = {"--plan-interval", "--cache-size"},
+      names = "--plan-interval",
       converter = TypedDuration.Seconds.class,
       paramLabel = "S",
       description = "Seconds that one plan is used for, 1 to 3600.")
@@ -196,7 +196,7 @@ final class BacktestConditions {
         "--service-level needs load that is lost if it is not served, so leave out --carried");
     require(
         cacheSeconds >= 1 && cacheSeconds <= 3600,
-        "--cache-size must be 1 to 3600 s, was " + cacheSeconds);
+        "--plan-interval must be 1 to 3600 s, was " + cacheSeconds);
     require(
         cpuPercentAtCapacity > 0 && cpuPercentAtCapacity <= MAX_CPU_PERCENT,
         "--cpu-at-capacity must be above 0 and at most %.0f %%, was %s"

@@ -11,7 +11,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +43,7 @@ final class DecisionText {
           counts(each),
           Excerpt.line(each.engine().name()),
           Excerpt.line(each.decisionId()),
-          Excerpt.line(Reasons.withoutAction(shortReason(each))));
+          Excerpt.line(Reasons.withoutAction(each.shortReason())));
     }
     return found.next() == null
         ? table.toString()
@@ -71,7 +70,7 @@ final class DecisionText {
         "group '%s', app %s, task %s".formatted(decision.group(), decision.app(), decision.task()));
     lines.line("check", "%s (%s)".formatted(decision.check().name(), decision.check().source()));
     lines.counts(decision.counts());
-    lines.line("in short", shortReason(decision));
+    lines.line("in short", decision.shortReason());
     Reasons.details(decision.reason())
         .forEach(detail -> lines.line("  " + detail.label(), detail.text()));
     lines.line("error", decision.error());
@@ -192,10 +191,5 @@ final class DecisionText {
 
   private static String plain(@Nullable Double value) {
     return value == null ? "?" : String.format(Locale.ROOT, "%.4g", value);
-  }
-
-  /** An older optimizer sends none. */
-  private static String shortReason(DecisionBody decision) {
-    return Objects.requireNonNullElse(decision.shortReason(), decision.reason());
   }
 }

@@ -417,7 +417,7 @@ class BacktestTest {
         "--service-level 100 | service_level must be 0 or a number from ",
         "--service-level 99 --carried | --service-level needs load that is lost if it is not served",
         "--evaluation-interval 0 | the evaluation interval must be at least 1 s, was 0",
-        "--cache-size 0 | --cache-size must be 1 to 3600 s, was 0",
+        "--plan-interval 0 | --plan-interval must be 1 to 3600 s, was 0",
         "--trace prometheus | --app must not be empty",
         "--config no.properties | no.properties: there is no such file",
       })

@@ -114,14 +114,14 @@ class RealBacktestTest {
 
   @Test
   void aLoggedDecisionIsPlannedAgainFromTheLoadOfItsTime() throws SQLException {
-    String store = "jdbc:sqlite:" + ReleasedStore.copy("eb7befb", directory);
+    String store = "jdbc:sqlite:" + ReleasedStore.copy("65656c0d", directory);
     long at = 1000 * (START + 3600 * 5);
     // In the fifth hour the load is about 160 requests/s, and a replica serves 20.
     ReleasedStore.execute(
         store,
         "update decisions set at_millis = %d, current_replicas = 8, planned = '2', capacity = 0.1, service_level = null"
             .formatted(at));
-    String id = ReleasedStore.listed("eb7befb", "sqlite").at("/decisions/0/decision_id").asText();
+    String id = ReleasedStore.listed("65656c0d", "sqlite").at("/decisions/0/decision_id").asText();
     List<String> replay =
         List.of(
             "decisions",

@@ -15,12 +15,6 @@ public final class ConfigKeys {
 
   static final String PREFIX = "optimizer.";
 
-  /** Keys of earlier releases, and why each has no effect. */
-  public static final Map<String, String> RETIRED =
-      Map.of(
-          PREFIX + "decisions.inputs-retention-hours",
-          "the log keeps no inputs, and decisions replay reads the load from Prometheus");
-
   private static final Map<String, ChronoUnit> UNITS =
       Map.of(
           "ms", ChronoUnit.MILLIS,

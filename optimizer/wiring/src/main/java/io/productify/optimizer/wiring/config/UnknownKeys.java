@@ -49,10 +49,8 @@ final class UnknownKeys {
       return Optional.empty();
     }
     return Optional.of(
-        retired(name)
-            .orElse(
-                "%s is unknown and has no effect%s"
-                    .formatted(name, hint(nearest(name).map(ConfigKeys::variable)))));
+        "%s is unknown and has no effect%s"
+            .formatted(name, hint(nearest(name).map(ConfigKeys::variable))));
   }
 
   private static Optional<String> ofKey(String typed) {
@@ -67,20 +65,12 @@ final class UnknownKeys {
     }
     return Optional.of(key)
         .filter(UnknownKeys::isMeantForUs)
-        .map(name ->
-            retired(name).orElse(name + " is unknown and has no effect" + hint(nearest(name))));
+        .map(name -> name + " is unknown and has no effect" + hint(nearest(name)));
   }
 
   private static boolean isMeantForUs(String name) {
     String[] words = name.split("[._-]", 2);
     return words.length == 2 && NearestName.similarity(words[0], "optimizer") >= MEANT_FOR_US;
-  }
-
-  private static Optional<String> retired(String name) {
-    return ConfigKeys.RETIRED.entrySet().stream()
-        .filter(old -> ConfigKeys.variable(old.getKey()).equals(ConfigKeys.variable(name)))
-        .map(old -> "%s has no effect any more: %s".formatted(name, old.getValue()))
-        .findAny();
   }
 
   /** Compares the names without their first word, which all have in common. */

@@ -80,15 +80,6 @@ class ConfigurationTest {
         .isEmpty();
   }
 
-  @Test
-  void aKeyOfAnEarlierReleaseStartsWithAWarning() {
-    Map<String, String> old = Map.of("optimizer.decisions.inputs-retention-hours", "24");
-    assertThat(Configuration.warnings(config(new PropertiesConfigSource(old, "file", 260))))
-        .singleElement()
-        .asString()
-        .contains("inputs-retention-hours has no effect any more");
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"pa$$word", "a\\$b$", "a${b", "a${b}c", "$HOME"})
   void aSecretIsTakenAsTyped(String secret) {

@@ -3,27 +3,13 @@ package io.productify.strategy.policy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The keys that a release has read are still read, beside their newer spellings. */
-class ReleasedNamesTest {
-
-  /** Returns them with empty values, which are valid for all. */
-  private static Map<String, String> released(String kind) throws IOException {
-    Map<String, String> keys = new HashMap<>();
-    Files.readAllLines(Path.of("../optimizer/releases/names.txt")).stream()
-        .filter(line -> line.startsWith(kind + " "))
-        .forEach(line -> keys.put(line.substring(kind.length() + 1), ""));
-    assertThat(keys).isNotEmpty();
-    return keys;
-  }
+/** The two spellings of a key or a time mean the same, and a mistyped key is named. */
+class KeySpellingsTest {
 
   private static StrategyConfig check(Map<String, String> keys) throws InvalidConfigException {
     Map<String, String> all = new HashMap<>(keys);
@@ -33,24 +19,7 @@ class ReleasedNamesTest {
   }
 
   @Test
-  void noReleasedKeyIsUnknown() throws IOException, InvalidConfigException {
-    assertThat(check(released("check")).warnings()).isEmpty();
-    assertThat(
-            new AgentConfigParser(Map.of(), tls -> List.of()).parse(released("agent")).warnings())
-        .isEmpty();
-  }
-
-  /** An unknown key in the apm block is a mistake. */
-  @Test
-  void theKeysOfTheApmBlockAreAccepted() throws IOException, InvalidConfigException {
-    Map<String, String> keys = released("apm");
-    keys.remove("header_<name>");
-    keys.putAll(Map.of("address", "http://127.0.0.1", "header_Tenant", "shop"));
-    assertThat(SourceConfig.parse(keys).headers()).containsEntry("Tenant", "shop");
-  }
-
-  @Test
-  void theNewSpellingsMeanTheSame() throws InvalidConfigException {
+  void bothSpellingsMeanTheSame() throws InvalidConfigException {
     StrategyConfig now =
         check(Map.of("app", "shop", "plan_interval", "1m", "sla_hard", "500", "enabled", "false"));
     StrategyConfig then =
