@@ -14,7 +14,7 @@ import io.productify.optimizer.adapters.sql.SqlDecisionLog;
 import io.productify.optimizer.adapters.sql.SqlStateStore;
 import io.productify.optimizer.adapters.sql.StoreSize;
 import io.productify.optimizer.adapters.sql.WriterStatus;
-import io.productify.optimizer.api.Evidence;
+import io.productify.optimizer.api.console.Evidence;
 import io.productify.optimizer.pipeline.DecisionListener;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.PlanningDispatcher;

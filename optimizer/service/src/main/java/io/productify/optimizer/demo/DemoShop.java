@@ -1,7 +1,7 @@
 package io.productify.optimizer.demo;
 
-import io.productify.optimizer.api.Evidence;
-import io.productify.optimizer.api.Planner;
+import io.productify.optimizer.api.console.Evidence;
+import io.productify.optimizer.api.plan.Planner;
 import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.pipeline.Decision;

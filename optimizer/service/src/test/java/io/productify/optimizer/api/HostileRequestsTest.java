@@ -3,6 +3,7 @@ package io.productify.optimizer.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.productify.optimizer.api.guard.RequestGuard;
 import io.productify.optimizer.testing.Await;
 import io.quarkus.test.junit.QuarkusTest;
 import io.quarkus.test.junit.TestProfile;

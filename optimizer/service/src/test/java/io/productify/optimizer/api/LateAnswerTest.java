@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.productify.optimizer.api.PlanAsk.Told;
+import io.productify.optimizer.api.guard.RequestGuard;
+import io.productify.optimizer.api.plan.Planner;
 import io.productify.optimizer.pipeline.PlanningDispatcher;
 import io.productify.optimizer.testing.Await;
 import io.productify.optimizer.testing.PlayedTimers;

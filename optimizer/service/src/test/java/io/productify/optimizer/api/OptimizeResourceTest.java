@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.productify.optimizer.api.guard.ApiException;
 import io.productify.optimizer.learn.objectives.Objectives.MissingHistogramException;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.pipeline.ErrorCode;

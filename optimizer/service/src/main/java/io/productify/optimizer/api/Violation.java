@@ -1,9 +1,0 @@
-package io.productify.optimizer.api;
-
-/**
- * A wrong field or parameter of a request.
- *
- * @param field its name in the request
- * @param message legal values, and the given value unless it is secret
- */
-public record Violation(String field, String message) {}

@@ -1,0 +1,102 @@
+package io.productify.optimizer.api.plan;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import io.productify.optimizer.api.guard.ApiException;
+import io.productify.optimizer.api.guard.Violation;
+import io.productify.optimizer.api.input.RequestReader;
+import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.PluginSamples;
+import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.source.LoadSources;
+import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.view.Excerpt;
+import io.productify.optimizer.view.decisions.DecisionLog;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.Max;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.MediaType;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.media.Content;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
+import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
+import org.jspecify.annotations.Nullable;
+
+/** {@code POST /events}: what a caller did without asking for a plan, for the decision log. */
+@Path("/events")
+@SecurityRequirement(name = "bearer")
+public final class EventsResource {
+
+  private static final String COUNT = "must be 0 to 100000";
+  private static final int LONGEST_REASON = 1000;
+
+  private final DecisionLog.EventSink events;
+  private final RequestReader reader;
+  private final LoadSources sources;
+
+  EventsResource(DecisionLog.EventSink events, RequestReader reader, LoadSources sources) {
+    this.events = events;
+    this.reader = reader;
+    this.sources = sources;
+  }
+
+  /**
+   * A hold, a drain or the order of a machine.
+   *
+   * @param check names the application as in a planning request, or else a node or a pool; its name
+   *     is the kind of the event
+   * @param currentReplicas replicas that run; 0 if it is missing
+   */
+  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+  // A field that must not be null can be null until it is checked.
+  @SuppressWarnings("MultipleNullnessAnnotations")
+  public record EventReport(
+      @NotNull(message = "is required") @Valid OptimizeRequest.@Nullable Check check,
+      @Min(value = 0, message = COUNT) @Max(value = 100_000, message = COUNT)
+          @Nullable Long currentReplicas,
+      @NotNull(message = "is required") @Nullable String reason) {}
+
+  @POST
+  @Blocking
+  @Consumes(MediaType.APPLICATION_JSON)
+  @Operation(
+      operationId = "event",
+      summary = "Adds a hold, a drain or the order of a machine to the decision log.")
+  @RequestBody(
+      required = true,
+      content = @Content(schema = @Schema(implementation = EventReport.class)))
+  @APIResponse(responseCode = "204", description = "The event will be written, if a log is kept.")
+  @APIResponse(responseCode = "400", description = "The body is not valid JSON of this schema.")
+  @APIResponse(responseCode = "422", description = "A field is missing or out of range.")
+  public void event(byte[] body) {
+    EventReport report = RequestReader.parse(body, EventReport.class);
+    List<Violation> violations = reader.violations(report);
+    Optional<Identity> identity =
+        Optional.ofNullable(report.check())
+            .flatMap(sent -> new IdentityReader(sent, violations).read(sources));
+    ApiException.requireNone(violations);
+    OptimizeRequest.Check check = Objects.requireNonNull(report.check());
+    int running = Objects.requireNonNullElse(report.currentReplicas(), 0L).intValue();
+    events.add(
+        ScalingTarget.of(text(check.group()), identity.orElseThrow(), text(check.task())),
+        new PlanRequest.Check(
+            text(check.name()), text(check.source()), new PluginSamples("", List.of())),
+        new PlanRequest.Counts(running, 0, Limits.NONE),
+        Excerpt.of(text(report.reason()), LONGEST_REASON));
+  }
+
+  private static String text(@Nullable String given) {
+    return Objects.requireNonNullElse(given, "");
+  }
+}

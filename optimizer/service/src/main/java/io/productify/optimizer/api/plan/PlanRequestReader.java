@@ -1,0 +1,110 @@
+package io.productify.optimizer.api.plan;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.productify.optimizer.api.guard.ApiException;
+import io.productify.optimizer.api.guard.Outcomes;
+import io.productify.optimizer.api.guard.RequestGuard;
+import io.productify.optimizer.api.guard.Violation;
+import io.productify.optimizer.api.input.RequestReader;
+import io.productify.optimizer.load.source.LoadSources;
+import io.productify.optimizer.pipeline.ErrorCode;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanningSettings;
+import io.smallrye.mutiny.Uni;
+import jakarta.annotation.PreDestroy;
+import jakarta.inject.Singleton;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Turns the body of {@code POST /optimize} into a valid request for a plan. */
+@Singleton
+final class PlanRequestReader {
+
+  /** Two large bodies at once at most, to limit memory. */
+  private static final int THREADS = 2;
+
+  private static final JsonFactory JSON = new JsonFactory();
+
+  private final RequestGuard.Tokens tokens;
+  private final RequestReader reader;
+  private final Outcomes outcomes;
+  private final LoadSources sources;
+  private final LoadSettings loadSettings;
+  private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+
+  PlanRequestReader(
+      RequestGuard.Tokens tokens,
+      RequestReader reader,
+      Outcomes outcomes,
+      LoadSources sources,
+      PlanningSettings settings) {
+    this.loadSettings = new LoadSettings(sources, settings.configured());
+    this.sources = sources;
+    this.tokens = tokens;
+    this.reader = reader;
+    this.outcomes = outcomes;
+  }
+
+  @PreDestroy
+  void close() {
+    threads.shutdownNow();
+  }
+
+  /**
+   * Reads a planning request. It uses its own threads, because the body may be large, and fails
+   * with an {@link ApiException} if the body is wrong. A body that waits for a thread until the
+   * request is cancelled is not read.
+   *
+   * @param tokenInHeader whether {@link RequestGuard} has found a valid token
+   */
+  Uni<PlanRequest> planRequest(byte[] body, boolean tokenInHeader) {
+    return Uni.createFrom()
+        .completionStage(
+            () -> CompletableFuture.supplyAsync(() -> read(body, tokenInHeader), threads));
+  }
+
+  private PlanRequest read(byte[] body, boolean tokenInHeader) {
+    boolean tooLarge = body.length > RequestGuard.BODY_LIMIT_BYTES;
+    if (!tokenInHeader && (tooLarge || tokenIn(body).filter(tokens::accept).isEmpty())) {
+      throw ApiException.of(ErrorCode.UNAUTHORIZED);
+    }
+    if (tooLarge) {
+      throw ApiException.of(ErrorCode.PAYLOAD_TOO_LARGE);
+    }
+    OptimizeRequest request = RequestReader.parseAnySize(body, OptimizeRequest.class);
+    PlanRequest valid = request.toPlanRequest(reader.violations(request), sources);
+    List<Violation> unfit = loadSettings.violations(valid);
+    ApiException.requireNone(unfit);
+    int sent = request.metrics() == null ? 0 : request.metrics().size();
+    outcomes.countDroppedSamples(sent - valid.check().samples().samples().size());
+    return valid;
+  }
+
+  /**
+   * Finds the deprecated token in the body and parses nothing else, because the sender is not
+   * authenticated yet.
+   */
+  private static Optional<String> tokenIn(byte[] body) {
+    try (JsonParser parser = JSON.createParser(body)) {
+      if (parser.nextToken() != JsonToken.START_OBJECT) {
+        return Optional.empty();
+      }
+      while (parser.nextToken() == JsonToken.FIELD_NAME) {
+        boolean token = "token".equals(parser.currentName());
+        if (parser.nextToken() == JsonToken.VALUE_STRING && token) {
+          return Optional.of(parser.getText());
+        }
+        parser.skipChildren();
+      }
+      return Optional.empty();
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

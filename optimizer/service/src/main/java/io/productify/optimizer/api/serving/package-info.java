@@ -1,0 +1,5 @@
+/** The routes that show served plans and fitted models. */
+@NullMarked
+package io.productify.optimizer.api.serving;
+
+import org.jspecify.annotations.NullMarked;
