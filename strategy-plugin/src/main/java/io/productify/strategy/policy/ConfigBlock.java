@@ -1,6 +1,7 @@
 package io.productify.strategy.policy;
 
 import io.productify.client.PlainText;
+import io.productify.control.NearestName;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

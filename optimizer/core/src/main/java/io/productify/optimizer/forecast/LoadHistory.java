@@ -1,6 +1,5 @@
 package io.productify.optimizer.forecast;
 
-import io.productify.optimizer.load.ShortFloat;
 import io.productify.optimizer.load.TimeGrid;
 import java.time.Duration;
 import java.util.Arrays;

@@ -10,9 +10,9 @@ import static java.time.temporal.ChronoUnit.DAYS;
 import static java.time.temporal.ChronoUnit.MILLIS;
 import static java.time.temporal.ChronoUnit.SECONDS;
 
+import io.productify.control.NearestName;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.plan.demand.DemandModel.Demand.Risk;
-import io.productify.optimizer.plan.engine.policy.NearestName;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
 import io.productify.optimizer.plan.engine.policy.SettingType;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.productify.optimizer.view.serving;
 
-import io.productify.optimizer.load.ShortFloat;
+import io.productify.optimizer.forecast.ShortFloat;
 import java.util.Arrays;
 
 /** The values of the newest slots of time, each as a {@link ShortFloat}. Not thread-safe. */

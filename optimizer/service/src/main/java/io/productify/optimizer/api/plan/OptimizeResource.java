@@ -1,10 +1,10 @@
 package io.productify.optimizer.api.plan;
 
+import io.productify.control.NearestName;
 import io.productify.optimizer.api.guard.Outcomes;
 import io.productify.optimizer.api.input.QueryParameters;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.nodes.NodeDemand;
-import io.productify.optimizer.plan.engine.policy.NearestName;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.view.Excerpt;
 import io.smallrye.mutiny.Uni;

@@ -1,10 +1,11 @@
 package io.productify.optimizer.tools.options;
 
+import io.productify.control.NearestName;
 import io.productify.optimizer.adapters.prometheus.PrometheusLoads;
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
-import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.adapters.prometheus.ScrapedSetup;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.load.HistorySource;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
@@ -22,7 +23,6 @@ import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
-import io.productify.optimizer.plan.engine.policy.NearestName;
 import io.productify.optimizer.simulation.service.Trace;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package io.productify.optimizer.wiring.config;
 
-import io.productify.optimizer.plan.engine.policy.NearestName;
+import io.productify.control.NearestName;
 import io.productify.optimizer.view.Excerpt;
 import io.smallrye.config.EnvConfigSource;
 import java.util.HashMap;

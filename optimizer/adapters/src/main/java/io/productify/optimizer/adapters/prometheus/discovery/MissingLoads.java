@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.discovery;
 
+import io.productify.control.NearestName;
 import io.productify.optimizer.adapters.prometheus.client.BackgroundClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.adapters.prometheus.promql.Dialect;
@@ -16,7 +17,6 @@ import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.Selector;
-import io.productify.optimizer.plan.engine.policy.NearestName;
 import io.smallrye.mutiny.Uni;
 import java.time.Instant;
 import java.util.HashMap;

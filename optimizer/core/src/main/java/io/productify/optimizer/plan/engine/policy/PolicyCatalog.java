@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.engine.policy;
 
+import io.productify.control.NearestName;
 import io.productify.optimizer.load.ScalingTarget;
 import java.util.ArrayList;
 import java.util.EnumMap;

@@ -1,5 +1,6 @@
 package io.productify.optimizer.tools.report.survey;
 
+import io.productify.control.NearestName;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
@@ -7,7 +8,6 @@ import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.load.fleet.LoadNames;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
-import io.productify.optimizer.plan.engine.policy.NearestName;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Use;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
 import java.time.Instant;

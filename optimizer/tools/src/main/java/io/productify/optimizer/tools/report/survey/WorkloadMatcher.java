@@ -1,9 +1,9 @@
 package io.productify.optimizer.tools.report.survey;
 
+import io.productify.control.NearestName;
 import io.productify.optimizer.load.fleet.LoadNames;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
-import io.productify.optimizer.plan.engine.policy.NearestName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

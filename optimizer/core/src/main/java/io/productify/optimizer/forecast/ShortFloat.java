@@ -1,4 +1,4 @@
-package io.productify.optimizer.load;
+package io.productify.optimizer.forecast;
 
 /**
  * A rate or a count in two bytes: 6 bits of exponent and 10 of fraction. Whole numbers up to 2048

@@ -1,4 +1,4 @@
-package io.productify.optimizer.plan.engine.policy;
+package io.productify.control;
 
 import java.util.Collection;
 import java.util.Comparator;
