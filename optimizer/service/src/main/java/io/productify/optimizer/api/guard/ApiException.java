@@ -73,7 +73,7 @@ public final class ApiException extends RuntimeException {
    * Returns the error response for an exception. This is the only mapping from exceptions to error
    * codes; the part for planning is in {@link Failure}, because the decision log needs it too.
    */
-  static ApiException of(Throwable cause) {
+  public static ApiException of(Throwable cause) {
     if (cause instanceof ApiException error) {
       return error;
     }
@@ -104,7 +104,7 @@ public final class ApiException extends RuntimeException {
     };
   }
 
-  ErrorCode code() {
+  public ErrorCode code() {
     return code;
   }
 

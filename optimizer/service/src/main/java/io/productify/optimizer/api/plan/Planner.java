@@ -25,7 +25,7 @@ public final class Planner {
   private final PlanningDispatcher dispatcher;
   private final Scheduler scheduler;
 
-  Planner(Optimizer optimizer, PlanningDispatcher dispatcher, Scheduler scheduler) {
+  public Planner(Optimizer optimizer, PlanningDispatcher dispatcher, Scheduler scheduler) {
     this.optimizer = optimizer;
     this.dispatcher = dispatcher;
     this.scheduler = scheduler;
@@ -41,7 +41,7 @@ public final class Planner {
   }
 
   /** Gives up the reading of a request when its time limit has passed. */
-  Uni<PlanRequest> inTime(Uni<PlanRequest> reading) {
+  public Uni<PlanRequest> inTime(Uni<PlanRequest> reading) {
     Uni<PlanRequest> overdue =
         Uni.createFrom()
             .emitter(limit -> {

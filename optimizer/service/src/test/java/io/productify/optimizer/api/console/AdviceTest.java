@@ -1,9 +1,8 @@
-package io.productify.optimizer.api;
+package io.productify.optimizer.api.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.adapters.json.ServiceLevelBody;
-import io.productify.optimizer.api.console.ApplicationBody;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.plan.request.Parameter;
