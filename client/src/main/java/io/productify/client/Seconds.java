@@ -1,7 +1,8 @@
 package io.productify.client;
 
-import java.time.Duration;
-import java.time.format.DateTimeParseException;
+import io.productify.control.Durations;
+import java.math.BigDecimal;
+import java.time.temporal.ChronoUnit;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -10,17 +11,13 @@ public final class Seconds implements ITypeConverter<Integer> {
 
   @Override
   public Integer convert(String typed) {
-    String text =
-        typed.replace(" ", "").replaceFirst("min", "m").replaceFirst("(?<=^-?\\d{1,9})$", "s");
     try {
-      Duration length = Duration.parse("PT" + text);
-      if (length.toMillis() % 1000 == 0) {
-        return Math.toIntExact(length.toSeconds());
-      }
-    } catch (DateTimeParseException | ArithmeticException e) {
-      // Reported below.
+      return Durations.parse(typed, ChronoUnit.SECONDS)
+          .orElseGet(() -> new BigDecimal(typed.strip()))
+          .intValueExact();
+    } catch (NumberFormatException | ArithmeticException e) {
+      throw new TypeConversionException(
+          "must be whole seconds, or a duration such as 2m, was " + typed);
     }
-    throw new TypeConversionException(
-        "must be whole seconds, or a duration such as 2m, was " + typed);
   }
 }

@@ -23,9 +23,11 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "io.productify.control",
               "java.lang..",
+              "java.math",
               "java.time..",
               "java.util",
               "java.util.function",
+              "java.util.regex",
               "java.util.stream",
               "org.jspecify..");
 

@@ -81,7 +81,7 @@ final class ConfigBlock {
     OptionalInt seconds =
         GoValue.wholeNumber(
             GoValue.duration(value.get())
-                .map(length -> BigDecimal.valueOf(length.toNanos(), 9).toPlainString())
+                .map(length -> BigDecimal.valueOf(length.toMillis(), 3).toPlainString())
                 .orElse(value.get()));
     if (seconds.isEmpty() || seconds.getAsInt() < least || seconds.getAsInt() > most) {
       reject(

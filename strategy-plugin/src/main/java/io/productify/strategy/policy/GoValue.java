@@ -1,12 +1,10 @@
 package io.productify.strategy.policy;
 
+import io.productify.control.Durations;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -18,29 +16,6 @@ final class GoValue {
   // The length and the exponent are bounded so that no short text becomes a huge number.
   private static final Pattern NUMBER =
       Pattern.compile("[+-]?(\\d{1,40}(\\.\\d{0,40})?|\\.\\d{1,40})([eE][+-]?\\d{1,3})?");
-
-  private static final Pattern PART =
-      Pattern.compile("(\\d{1,12}(?:\\.\\d{1,9})?) ?(ns|us|ms|sec|s|min|m|h|d) ?");
-  private static final Map<String, Long> NANOS =
-      Map.of(
-          "ns",
-          1L,
-          "us",
-          1_000L,
-          "ms",
-          1_000_000L,
-          "s",
-          1_000_000_000L,
-          "m",
-          60_000_000_000L,
-          "h",
-          3_600_000_000_000L,
-          "sec",
-          1_000_000_000L,
-          "min",
-          60_000_000_000L,
-          "d",
-          86_400_000_000_000L);
 
   private GoValue() {}
 
@@ -60,23 +35,8 @@ final class GoValue {
     return value.scale() <= 0 ? OptionalInt.of(value.intValueExact()) : OptionalInt.empty();
   }
 
-  /** Returns the duration, or nothing if {@code text} is not one. */
+  /** Returns the duration, or nothing if {@code text} is not one. Zero needs no unit. */
   static Optional<Duration> duration(String text) {
-    if (text.equals("0")) {
-      return Optional.of(Duration.ZERO);
-    }
-    Matcher part = PART.matcher(text);
-    BigDecimal nanos = BigDecimal.ZERO;
-    int end = 0;
-    while (part.find() && part.start() == end) {
-      BigDecimal unit = BigDecimal.valueOf(NANOS.getOrDefault(part.group(2), 0L));
-      nanos = nanos.add(new BigDecimal(part.group(1)).multiply(unit));
-      end = part.end();
-    }
-    boolean whole = end > 0 && end == text.length();
-    if (!whole || nanos.compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0) {
-      return Optional.empty();
-    }
-    return Optional.of(Duration.ofNanos(nanos.setScale(0, RoundingMode.DOWN).longValueExact()));
+    return text.equals("0") ? Optional.of(Duration.ZERO) : Durations.parse(text);
   }
 }

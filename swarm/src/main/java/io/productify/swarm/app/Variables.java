@@ -1,9 +1,8 @@
 package io.productify.swarm.app;
 
-import java.util.Comparator;
+import io.productify.control.NearestName;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /** Finds the variables {@code SWARMCTL_*} of the environment that nothing reads. */
 final class Variables {
@@ -36,18 +35,12 @@ final class Variables {
     return warnings(System.getenv().keySet());
   }
 
+  /** Compares the names without the prefix, which all have in common. */
   private static String hint(String name) {
-    String typed = name.substring(PREFIX.length());
-    return KNOWN.stream()
-        .max(Comparator.comparingLong(known -> sharedPairs(typed, known)))
-        .filter(known -> 2 * sharedPairs(typed, known) >= typed.length() - 1L)
-        .map(known -> "did you mean " + known + "?")
+    return NearestName.of(
+            name.replace(PREFIX, ""),
+            KNOWN.stream().map(known -> known.replace(PREFIX, "")).toList())
+        .map(known -> "did you mean " + PREFIX + known + "?")
         .orElse("swarmctl watch --help lists the variables and the options");
-  }
-
-  private static long sharedPairs(String typed, String known) {
-    return IntStream.range(1, typed.length())
-        .filter(end -> known.indexOf(typed.substring(end - 1, end + 1), PREFIX.length()) >= 0)
-        .count();
   }
 }

@@ -1,6 +1,6 @@
 package io.productify.optimizer.simulation.fault;
 
-import io.productify.optimizer.plan.engine.policy.Durations;
+import io.productify.control.Durations;
 
 /**
  * A fault at a time: {@code FAILING_DEPENDENCY.of(0.5).at("26h").lasting("90s")}.

@@ -2,7 +2,7 @@ package io.productify.optimizer.tools.backtest;
 
 import static io.productify.optimizer.tools.Tool.require;
 
-import io.productify.optimizer.plan.engine.policy.Durations;
+import io.productify.control.Durations;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ReplicaKind;

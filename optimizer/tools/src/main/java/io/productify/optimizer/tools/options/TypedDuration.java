@@ -1,6 +1,6 @@
 package io.productify.optimizer.tools.options;
 
-import io.productify.optimizer.plan.engine.policy.Durations;
+import io.productify.control.Durations;
 import java.math.BigDecimal;
 import java.time.temporal.ChronoUnit;
 import picocli.CommandLine.ITypeConverter;

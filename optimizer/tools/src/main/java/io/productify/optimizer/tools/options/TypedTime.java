@@ -1,6 +1,6 @@
 package io.productify.optimizer.tools.options;
 
-import io.productify.optimizer.plan.engine.policy.Durations;
+import io.productify.control.Durations;
 import io.productify.optimizer.view.decisions.DecisionQuery;
 import java.time.DateTimeException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.productify.optimizer.wiring.config;
 
-import io.productify.optimizer.plan.engine.policy.Durations;
+import io.productify.control.Durations;
 import io.productify.optimizer.plan.engine.policy.SettingType;
 import io.productify.optimizer.view.Excerpt;
 import io.smallrye.config.ConfigSourceInterceptor;

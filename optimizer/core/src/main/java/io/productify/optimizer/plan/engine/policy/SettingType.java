@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.engine.policy;
 
+import io.productify.control.Durations;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;

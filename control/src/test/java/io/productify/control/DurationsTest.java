@@ -1,8 +1,7 @@
-package io.productify.optimizer.plan.engine;
+package io.productify.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.plan.engine.policy.Durations;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

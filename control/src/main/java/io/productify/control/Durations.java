@@ -1,4 +1,4 @@
-package io.productify.optimizer.plan.engine.policy;
+package io.productify.control;
 
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -39,7 +39,8 @@ public final class Durations {
       if (unit.isEmpty()) {
         return Optional.empty();
       }
-      millis = millis.add(new BigDecimal(part.group(1)).multiply(millisOf(unit.get())));
+      BigDecimal each = BigDecimal.valueOf(unit.get().getDuration().toNanos(), 6);
+      millis = millis.add(new BigDecimal(part.group(1)).multiply(each));
     }
     return Optional.of(Duration.ofMillis(millis.longValue()));
   }
@@ -81,6 +82,8 @@ public final class Durations {
 
   private static Optional<ChronoUnit> unit(String name) {
     return switch (name) {
+      case "ns" -> Optional.of(ChronoUnit.NANOS);
+      case "us" -> Optional.of(ChronoUnit.MICROS);
       case "ms", "msec", "millis", "millisecond", "milliseconds" -> Optional.of(ChronoUnit.MILLIS);
       case "s", "sec", "secs", "second", "seconds" -> Optional.of(ChronoUnit.SECONDS);
       case "m", "min", "mins", "minute", "minutes" -> Optional.of(ChronoUnit.MINUTES);
