@@ -4,6 +4,7 @@ import io.productify.optimizer.adapters.file.TextFile;
 import io.productify.optimizer.plan.engine.policy.PolicyCatalog;
 import io.productify.optimizer.view.Excerpt;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,8 @@ final class PolicyFile {
       acceptedText = text;
       acceptedMistakes = policies.mistakes();
       return policies;
+    } catch (CharacterCodingException e) {
+      throw invalid(TextFile.NOT_UNICODE);
     } catch (IOException e) {
       throw invalid("it cannot be read: " + file);
     } catch (YAMLException e) {

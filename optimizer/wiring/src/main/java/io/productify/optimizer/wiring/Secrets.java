@@ -3,6 +3,7 @@ package io.productify.optimizer.wiring;
 import io.productify.optimizer.adapters.file.TextFile;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -117,6 +118,8 @@ public final class Secrets {
     List<String> lines;
     try {
       lines = TextFile.read(file).lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException(key + FILE + ": " + TextFile.NOT_UNICODE);
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "%s%s cannot be read: %s (%s)".formatted(key, FILE, file, e.getClass().getSimpleName()));

@@ -1,81 +1,54 @@
 package io.productify.optimizer.adapters.file;
 
-import java.io.BufferedInputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.StringWriter;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.zip.GZIPInputStream;
+import org.mozilla.universalchardet.UnicodeBOMInputStream;
+import org.mozilla.universalchardet.UniversalDetector;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
-/**
- * Opens a text as editors, shells and spreadsheets save it: in UTF-8, UTF-16 or Windows-1252, with
- * or without a byte order mark, and compressed by gzip or not.
- */
+/** Turns files into text, without a byte order mark. */
 public final class TextFile {
 
-  private static final int PROBED_BYTES = 1 << 16;
+  /** The cause and remedy of a {@link CharacterCodingException}. */
+  public static final String NOT_UNICODE = "it is not UTF-8: save it in that encoding";
 
   private TextFile() {}
 
-  /** Returns the whole text, without its byte order mark. */
+  /**
+   * Reads settings or a secret, in UTF-8 or in UTF-16 with its mark. Their encoding is never
+   * guessed, because a wrong guess would change a password.
+   *
+   * @throws CharacterCodingException for any other encoding
+   */
   public static String read(Path file) throws IOException {
-    try (BufferedReader text = open(file)) {
-      StringWriter all = new StringWriter();
-      text.transferTo(all);
-      return all.toString();
+    try (Reader text = new UnicodeReader(Files.newInputStream(file))) {
+      return text.readAllAsString();
     }
   }
 
+  /** Opens data that another program has exported, in any encoding, and with gzip or without. */
   public static BufferedReader open(Path file) throws IOException {
-    InputStream bytes = new BufferedInputStream(Files.newInputStream(file));
-    try {
-      if (startsWith(head(bytes), 0x1f, 0x8b)) {
-        bytes = new BufferedInputStream(new GZIPInputStream(bytes, PROBED_BYTES));
-      }
-      BufferedReader text = new BufferedReader(new InputStreamReader(bytes, charset(head(bytes))));
-      text.mark(1);
-      if (text.read() != '\uFEFF') {
-        text.reset();
-      }
-      return text;
-    } catch (IOException e) {
-      bytes.close();
-      throw e;
+    try (InputStream probed = unpacked(file)) {
+      String charset =
+          Objects.requireNonNullElse(UniversalDetector.detectCharset(probed), "windows-1252");
+      return new BufferedReader(
+          new InputStreamReader(new UnicodeBOMInputStream(unpacked(file)), charset));
     }
   }
 
-  private static byte[] head(InputStream bytes) throws IOException {
-    bytes.mark(PROBED_BYTES);
-    byte[] head = bytes.readNBytes(PROBED_BYTES);
-    bytes.reset();
-    return head;
-  }
-
-  private static boolean startsWith(byte[] head, int first, int second) {
-    return head.length >= 2 && head[0] == (byte) first && head[1] == (byte) second;
-  }
-
-  /** Without a byte order mark, UTF-16 shows in the zero halves of its first two characters. */
-  private static Charset charset(byte[] head) {
-    boolean twoCharacters = head.length >= 4;
-    if (startsWith(head, 0xff, 0xfe) || (twoCharacters && head[1] == 0 && head[3] == 0)) {
-      return StandardCharsets.UTF_16LE;
+  private static InputStream unpacked(Path file) throws IOException {
+    try (InputStream head = Files.newInputStream(file)) {
+      boolean gzip = (head.read() | head.read() << Byte.SIZE) == GZIPInputStream.GZIP_MAGIC;
+      InputStream bytes = Files.newInputStream(file);
+      return gzip ? new GZIPInputStream(bytes) : bytes;
     }
-    if (startsWith(head, 0xfe, 0xff) || (twoCharacters && head[0] == 0 && head[2] == 0)) {
-      return StandardCharsets.UTF_16BE;
-    }
-    boolean utf8 =
-        !StandardCharsets.UTF_8
-            .newDecoder()
-            .decode(ByteBuffer.wrap(head), CharBuffer.allocate(head.length), false)
-            .isError();
-    return utf8 ? StandardCharsets.UTF_8 : Charset.forName("windows-1252");
   }
 }

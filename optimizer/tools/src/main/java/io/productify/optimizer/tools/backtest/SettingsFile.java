@@ -5,6 +5,7 @@ import io.productify.optimizer.tools.Tool;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -49,6 +50,8 @@ final class SettingsFile {
       return settings;
     } catch (NoSuchFileException e) {
       throw new IllegalArgumentException(file + ": there is no such file", e);
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException(file + ": " + TextFile.NOT_UNICODE, e);
     } catch (IOException e) {
       throw new IllegalArgumentException(file + ": cannot be read", e);
     } catch (IllegalArgumentException e) {

@@ -119,7 +119,9 @@ public final class TraceFile {
     boolean json = JsonExport.begins(head);
     int lines = lines(json, most);
     if (json) {
-      return JsonExport.read(TextFile.read(path), new Samples("point", 0, most), options);
+      try (BufferedReader text = TextFile.open(path)) {
+        return JsonExport.read(text.readAllAsString(), new Samples("point", 0, most), options);
+      }
     }
     return PromtoolExport.begins(head)
         ? PromtoolExport.read(path, new Samples("line", lines, most), options)

@@ -125,7 +125,9 @@ record SavedTrace(Trace trace, Random random) {
   byte[] bytes(String text) throws IOException {
     Charset charset =
         Charset.forName(any("UTF-8", "UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252"));
-    boolean marked = charset.name().startsWith("UTF") && random.nextBoolean();
+    boolean marked =
+        charset.name().startsWith("UTF")
+            && (random.nextBoolean() || !charset.name().equals("UTF-8"));
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = random.nextInt(4) == 0 ? new GZIPOutputStream(bytes) : bytes) {
       out.write(((marked ? "\uFEFF" : "") + text).getBytes(charset));

@@ -6,6 +6,7 @@ import io.smallrye.config.PropertiesConfigSource;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,9 +54,7 @@ record ConfigFiles(Path directory) {
                 && Set.of(PROPERTIES_ORDINAL, VARIABLES_ORDINAL).contains(other.getOrdinal()));
   }
 
-  /**
-   * Returns the files that have a byte order mark, another encoding or old line ends, read again.
-   */
+  /** Returns the files that have a byte order mark or old line ends, read again. */
   List<ConfigSource> decoded() {
     List<ConfigSource> sources = new ArrayList<>();
     misread(PROPERTIES)
@@ -128,6 +127,8 @@ record ConfigFiles(Path directory) {
       return Files.isRegularFile(file) && Files.isReadable(file)
           ? Optional.of(TextFile.read(file))
           : Optional.empty();
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException(name + ": " + TextFile.NOT_UNICODE, e);
     } catch (IOException e) {
       throw new UncheckedIOException(file + " cannot be read", e);
     }

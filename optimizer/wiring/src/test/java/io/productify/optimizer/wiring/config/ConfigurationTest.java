@@ -148,6 +148,17 @@ class ConfigurationTest {
   }
 
   @Test
+  void theEncodingOfAPasswordIsNotGuessed() throws IOException {
+    write(".env", "\uFEFFOPTIMIZER_TOKEN=sch\u00f6n\n", "UTF-8");
+    assertThat(new ConfigFiles(directory).decoded().get(0).getValue("OPTIMIZER_TOKEN"))
+        .isEqualTo("sch\u00f6n");
+
+    write(".env", "OPTIMIZER_TOKEN=sch\u00f6n\n", "windows-1252");
+    assertThatThrownBy(new ConfigFiles(directory)::decoded)
+        .hasMessage(".env: it is not UTF-8: save it in that encoding");
+  }
+
+  @Test
   void oldLineEndsLoseNoSetting() throws IOException {
     write(
         "config/application.properties", "optimizer.engine=exact\roptimizer.mode=observe", "UTF-8");
