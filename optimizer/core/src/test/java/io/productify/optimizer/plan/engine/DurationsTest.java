@@ -1,7 +1,8 @@
-package io.productify.control;
+package io.productify.optimizer.plan.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.control.Durations;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
