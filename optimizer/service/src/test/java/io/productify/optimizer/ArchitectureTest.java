@@ -81,8 +81,7 @@ class ArchitectureTest {
                   ROOT + "simulation.fault",
                   ROOT + "simulation.service",
                   ROOT + "tools.replay",
-                  ROOT + "tools.report.survey",
-                  ROOT + "tools.calibrate.estimate"));
+                  ROOT + "tools.report.survey"));
 
   /** The tests of other modules come as folders or as jars. */
   static final class WithoutTests implements ImportOption {

@@ -13,8 +13,8 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * The load and the replicas of an application over hours or weeks, for calibration: a regular time
- * axis, and a column for each series. Immutable.
+ * The load and the replicas of an application over hours or weeks: a regular time axis, and a
+ * column for each series. Immutable.
  *
  * <p>A missing sample is {@code NaN}, never zero. A series without any sample is absent.
  */
@@ -125,10 +125,6 @@ public final class UsageHistory {
     REQUEST_RATE,
     /** Mean response time, seconds. */
     RESPONSE_SECONDS,
-    /** Processor used over processor allocated, mean over the allocations; may exceed 1. */
-    PROCESSOR,
-    /** Allocations whose processor use was measured. */
-    MEASURED,
     /** Running replicas. */
     RUNNING,
     /** Allocations that run, start or wait for a node: the requested count. */

@@ -1,9 +1,9 @@
 package io.productify.optimizer.wiring;
 
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
-import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.forecast.fit.FitListener;

@@ -1,7 +1,7 @@
 package io.productify.optimizer.wiring;
 
-import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.time.SystemScheduler;
 import io.productify.optimizer.forecast.fit.TreeCache;
 import io.productify.optimizer.pipeline.Committer;

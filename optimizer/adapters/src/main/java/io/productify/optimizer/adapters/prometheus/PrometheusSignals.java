@@ -57,7 +57,6 @@ public final class PrometheusSignals
     implements SignalSource, NodeSource, NodeUsageSource, ObjectiveSource, AutoCloseable {
 
   private static final double SECONDS_PER_MILLI = 1e-3;
-  private static final double SHARE_PER_PERCENT = 1e-2;
 
   private final SignalSettings settings;
   private final PrometheusSettings prometheus;
@@ -165,18 +164,13 @@ public final class PrometheusSignals
   }
 
   /**
-   * Reads a usage history; columns without samples are absent.
+   * Reads the count, the rate of one replica and its latency; columns without samples are absent.
    *
    * <p>The stage fails with {@link MetricsUnavailableException} if any query cannot be read, or is
    * answered only in part.
    *
    * @param grid at most 11,000 points, the limit of Prometheus
    */
-  public CompletionStage<UsageHistory> usage(ScalingTarget target, TimeGrid grid) {
-    return history(target, SignalQueries::usage, grid).subscribeAsCompletionStage();
-  }
-
-  /** Reads the count, the rate of one replica and its latency; fails like {@link #usage}. */
   public CompletionStage<UsageHistory> latencies(ScalingTarget target, TimeGrid grid) {
     return answers(
         target,
@@ -278,12 +272,7 @@ public final class PrometheusSignals
   }
 
   private static double[] column(Usage usage, List<SampleSeries> series, TimeGrid grid) {
-    double unit =
-        switch (usage) {
-          case RESPONSE_SECONDS -> SECONDS_PER_MILLI;
-          case PROCESSOR -> SHARE_PER_PERCENT;
-          default -> 1;
-        };
+    double unit = usage == Usage.RESPONSE_SECONDS ? SECONDS_PER_MILLI : 1;
     return Arrays.stream(SampleSeries.sum(series, grid)).map(value -> value * unit).toArray();
   }
 

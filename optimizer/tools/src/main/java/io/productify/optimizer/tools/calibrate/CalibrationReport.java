@@ -2,232 +2,144 @@ package io.productify.optimizer.tools.calibrate;
 
 import static io.productify.optimizer.tools.output.TextTable.four;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
-import io.productify.optimizer.load.ScalingTarget;
-import io.productify.optimizer.load.TimeGrid;
-import io.productify.optimizer.load.UsageHistory.Usage;
-import io.productify.optimizer.tools.calibrate.estimate.Calibration;
-import io.productify.optimizer.tools.calibrate.estimate.Estimate;
-import io.productify.optimizer.tools.calibrate.estimate.ReplicaLoad;
-import io.productify.optimizer.tools.calibrate.estimate.Start;
-import io.productify.optimizer.tools.calibrate.estimate.StartupDelay;
-import io.productify.optimizer.tools.calibrate.estimate.Startups;
-import io.productify.optimizer.tools.calibrate.estimate.SteadyStretches;
-import io.productify.optimizer.view.advice.PolicyBlock;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.Locale;
-import java.util.Map;
+import io.productify.optimizer.load.source.Orchestrator;
+import io.productify.optimizer.plan.reason.LimitAdvice;
+import io.productify.optimizer.tools.output.TextTable;
+import io.productify.optimizer.tools.report.survey.Calibration;
+import io.productify.optimizer.tools.report.survey.LoadUnit;
+import io.productify.optimizer.view.Excerpt;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Result of a calibration, with its values for a scaling policy.
+ * The result of {@code calibrate}, for the terminal and as JSON.
  *
- * @param target application that was calibrated
- * @param grid points that were read
- * @param calibration estimates and the data behind them
- * @param requestWeight demand units per second of request work that arrives in one second
- * @param stepSeconds length of a step of the optimizer's plans
- * @param defaultResponseSeconds response time that the optimizer assumes if none is measured
- * @param latencyMs time within which 95 % of the answers must come; empty for any time
- * @param withinLatency capacity of a replica within this time; empty if the history shows none
- * @param missingBound names the bound to add, if the buckets cannot tell whether this time is met
+ * @param withinLatency null without {@code --latency-ms}
  */
-record CalibrationReport(
-    ScalingTarget target,
-    TimeGrid grid,
-    Calibration calibration,
-    double requestWeight,
-    int stepSeconds,
-    double defaultResponseSeconds,
-    OptionalDouble latencyMs,
-    Optional<LatencyCapacity> withinLatency,
-    Optional<String> missingBound) {
+record CalibrationReport(String app, Calibration replica, @Nullable WithinLatency withinLatency) {
 
-  private static final int LONGEST_DELAY_STEPS = 120;
+  /**
+   * The rate at which a replica keeps a latency objective.
+   *
+   * @param capacity null if the history shows none
+   * @param missingBound names the bound to add if the buckets cannot tell; else empty
+   */
+  record WithinLatency(double millis, @Nullable LatencyCapacity capacity, String missingBound) {
 
-  /** Default of the plugin's {@code startup_grace}. */
-  private static final int STANDARD_GRACE_SECONDS = 120;
+    private String line() {
+      String rate =
+          capacity != null
+              ? rate(capacity)
+              : missingBound.isEmpty()
+                  ? "not known, because responses were so fast for less than an hour"
+                  : "not known";
+      return "requests/s with 95 %% of the responses within %s ms: %s%s"
+          .formatted(four(millis), rate, missingBound.isEmpty() ? "" : "; " + missingBound);
+    }
 
-  private static final int LONGEST_GRACE_SECONDS = 3600;
+    private String rate(LatencyCapacity found) {
+      String rate = four(found.requestsPerSecond());
+      if (found.isLimit()) {
+        return rate;
+      }
+      if (Double.isFinite(found.ceiling())) {
+        return rate + " to " + four(found.ceiling());
+      }
+      return "at least " + rate + (missingBound.isEmpty() ? ", no load was too high" : "");
+    }
+  }
 
-  /** Tells whether all estimates are missing. */
   boolean tellsNothing() {
-    return calibration.load().known().isEmpty()
-        && calibration.delay().known().isEmpty()
-        && withinLatency.isEmpty();
+    return replica.served() == null
+        && replica.estimate() == null
+        && replica.startupSeconds() == null
+        && (withinLatency == null || withinLatency.capacity() == null);
   }
 
-  /** Returns the response time that the optimizer uses: the measured one, or its default. */
-  double responseSeconds() {
-    return calibration
-        .load()
-        .known()
-        .map(ReplicaLoad::responseSeconds)
-        .orElse(OptionalDouble.empty())
-        .orElse(defaultResponseSeconds);
-  }
-
-  /**
-   * Returns {@code capacity_per_replica}, demand units: requests per second of one replica, times
-   * seconds per request, times the weight of a request.
-   */
-  double capacity(ReplicaLoad load) {
-    return load.requestsPerSecond() * responseSeconds() * requestWeight;
-  }
-
-  /**
-   * Returns {@code startup_delay}: the steps within which nine of ten replicas start, rounded up.
-   * At least 1, because scrapes cannot show a shorter delay.
-   */
-  private int delaySteps(StartupDelay delay) {
-    int steps = (int) Math.ceil(delay.ninetiethSeconds() / stepSeconds);
-    return Math.min(LONGEST_DELAY_STEPS, Math.max(1, steps));
-  }
-
-  /** Returns the strategy block in HCL; it has only the settings that could be estimated. */
-  String policy() {
-    StringBuilder text = new StringBuilder("strategy \"productify-scaler\" {\n");
-    PolicyBlock.keys(target).forEach((key, value) -> setting(text, key, PolicyBlock.quoted(value)));
-    text.append("  # min and max: repeat those of the policy\n");
-    latencyMs.ifPresent(millis -> setting(text, "latency_ms", four(millis)));
-    Optional<ReplicaLoad> byProcessor = calibration.load().known();
-    // Below rates in doubt, the proven rate alone would add replicas for them.
-    if (withinLatency
-        .filter(found -> found.isLimit() || missingBound.isEmpty() || byProcessor.isPresent())
-        .isPresent()) {
-      double assumed = byProcessor.map(ReplicaLoad::requestsPerSecond).orElse(0.0);
-      setting(
-          text, "requests_per_second_per_replica", four(withinLatency.get().insteadOf(assumed)));
-    } else {
-      byProcessor.ifPresent(load -> capacity(text, load));
+  String text() {
+    List<String> lines = new ArrayList<>();
+    lines.add("replicas of %s: %s".formatted(app, replica.replicas()));
+    if (replica.days() > 0) {
+      lines.add("measured: %s days with data".formatted(TextTable.decimal(replica.days(), 1)));
+      lines.add("served well by a replica: " + served());
+      lines.add("estimate for a replica: " + estimate());
+      lines.add("startup time: " + startup());
     }
-    calibration.delay().known().ifPresent(delay -> delay(text, delay));
-    return text.append("}\n").toString();
-  }
-
-  private void capacity(StringBuilder text, ReplicaLoad load) {
-    text.append(
-        String.format(
-            Locale.ROOT,
-            "  # %s requests/s a replica at %.0f %% of its processor, %s s a request\n",
-            four(load.requestsPerSecond()),
-            100 * load.utilization(),
-            four(responseSeconds())));
-    setting(text, "requests_per_second_per_replica", four(load.requestsPerSecond()));
-  }
-
-  private void delay(StringBuilder text, StartupDelay delay) {
-    double seconds = delay.ninetiethSeconds();
-    text.append(
-        String.format(
-            Locale.ROOT,
-            "  # steps of %d s: 9 of 10 starts took at most %.0f s\n",
-            stepSeconds,
-            seconds));
-    setting(text, "override_startup_delay", String.valueOf(delaySteps(delay)));
-    int grace = (int) Math.min(LONGEST_GRACE_SECONDS, 30 * Math.ceil(1.5 * seconds / 30));
-    if (grace > STANDARD_GRACE_SECONDS) {
-      setting(text, "startup_grace", PolicyBlock.quoted(grace + "s"));
+    Optional.ofNullable(withinLatency).map(WithinLatency::line).ifPresent(lines::add);
+    List<String> policy = policy();
+    if (!policy.isEmpty()) {
+      lines.addAll(List.of("", "Add to the policy:"));
+      policy.forEach(line -> lines.add("  " + line));
     }
+    return lines.stream().map(line -> Excerpt.line(line) + "\n").collect(Collectors.joining());
   }
 
-  private static void setting(StringBuilder text, String key, String value) {
-    text.append("  %s = %s\n".formatted(key, value));
-  }
-
-  /** Returns the document that {@code calibrate --json} prints. */
-  Map<String, @Nullable Object> json() {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("app", target.name());
-    json.put("group", target.group());
-    json.put("task", target.task());
-    json.put("from", time(grid.startEpochSecond()));
-    json.put("to", time(grid.endEpochSecond()));
-    json.put("step_seconds", grid.stepSeconds());
-    json.put("stretches", stretches(calibration.stretches()));
-    json.put("levels", calibration.levels());
-    json.put("replica", replica());
-    latencyMs.ifPresent(millis -> json.put("within_latency", withinLatency.orElse(null)));
-    missingBound.ifPresent(text -> json.put("missing_bound", text));
-    json.put("startup", startup());
-    json.put("policy", tellsNothing() ? null : policy());
-    return json;
-  }
-
-  private static String time(long epochSecond) {
-    return Instant.ofEpochSecond(epochSecond).toString();
-  }
-
-  private static Map<String, @Nullable Object> stretches(SteadyStretches stretches) {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("seconds", stretches.seconds());
-    json.put("all", stretches.all());
-    json.put("used", stretches.used().size());
-    json.put("missing", stretches.missing());
-    json.put("changing", stretches.changing());
-    return json;
-  }
-
-  private Map<String, @Nullable Object> replica() {
-    Map<String, @Nullable Object> json = notEnough(calibration.load());
-    calibration
-        .load()
-        .known()
-        .ifPresent(load -> {
-          json.put("requests_per_second", load.requestsPerSecond());
-          json.put("capacity_per_replica", capacity(load));
-          json.put("utilization", load.utilization());
-          json.put("slow_from_utilization", load.knee().orElse(Double.NaN));
-          json.put("response_seconds", responseSeconds());
-          json.put("response_measured", load.responseSeconds().isPresent());
-          json.put("request_weight", requestWeight);
-          json.put("line_intercept", load.line().intercept());
-          json.put("line_slope", load.line().slope());
-          json.put("line_levels", load.levels());
-          json.put("typical_error", load.typicalError());
-          json.put("by_quarters", load.quarters());
-        });
-    return json;
-  }
-
-  private Map<String, @Nullable Object> startup() {
-    Map<String, @Nullable Object> json = notEnough(calibration.delay());
-    calibration
-        .delay()
-        .known()
-        .ifPresent(delay -> {
-          json.put("median_seconds", delay.medianSeconds());
-          json.put("ninetieth_percentile_seconds", delay.ninetiethSeconds());
-          json.put("startup_delay_steps", delaySteps(delay));
-        });
-    Startups startups = calibration.startups();
-    json.put("resolution_seconds", grid.stepSeconds());
-    json.put("until", startups.ready().map(Usage::label).orElse(null));
-    json.put("starts", startups.starts().stream().map(CalibrationReport::start).toList());
-    return json;
-  }
-
-  private static Map<String, @Nullable Object> start(Start start) {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("at", time(start.epochSecond()));
-    json.put("from", start.from());
-    json.put("to", start.to());
-    json.put("outcome", start.outcome().name().toLowerCase(Locale.ROOT));
-    if (start.outcome() == Start.Outcome.READY) {
-      json.put("delay_seconds", start.delaySeconds());
+  private String served() {
+    LatencyCapacity served = replica.served();
+    if (served == null) {
+      return "not known; it needs an hour of good responses, and a source with errors or response times";
     }
-    return json;
+    return "%s %s; %s"
+        .formatted(
+            four(served.requestsPerSecond()),
+            replica.unit().label(),
+            served.isLimit() ? "higher rates overloaded it" : "it may serve more");
   }
 
-  private static Map<String, @Nullable Object> notEnough(Estimate<?> estimate) {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    if (estimate.known().isEmpty()) {
-      json.put("not_enough", estimate.missing());
-      json.put("mend", estimate.advice());
+  private String estimate() {
+    return Optional.ofNullable(replica.estimate())
+        .map(known ->
+            "%s %s, at %s".formatted(four(known.rate()), replica.unit().label(), known.limit()))
+        .orElse("none, because " + replica.withheld());
+  }
+
+  private String startup() {
+    return Optional.ofNullable(replica.startupSeconds())
+        .map(startup -> "%d s, %s".formatted(startup.value(), startup.origin()))
+        .orElse("not known; it needs three scale-ups, or the start times of pods");
+  }
+
+  @JsonProperty
+  List<String> policy() {
+    Orchestrator orchestrator = replica.platform().orchestrator();
+    List<String> lines = new ArrayList<>();
+    if (withinLatency != null) {
+      lines.add(orchestrator.number("latency_ms", four(withinLatency.millis())));
     }
-    return json;
+    if (replica.unit() == LoadUnit.REQUESTS) {
+      lines.addAll(limit(orchestrator));
+    }
+    Optional.ofNullable(replica.startupSeconds())
+        .map(startup -> replica.platform().setting("startup_delay", startup.value() + "s"))
+        .ifPresent(lines::add);
+    return lines;
+  }
+
+  /** A stated limit is trusted, so an estimate has the condition under which it holds. */
+  private List<String> limit(Orchestrator orchestrator) {
+    Optional<Double> measured =
+        Stream.concat(
+                Stream.ofNullable(replica.served())
+                    .filter(LatencyCapacity::isLimit)
+                    .map(LatencyCapacity::safeRate),
+                Stream.ofNullable(withinLatency == null ? null : withinLatency.capacity())
+                    .filter(LatencyCapacity::isLimit)
+                    .map(LatencyCapacity::requestsPerSecond))
+            .min(Double::compare);
+    return measured
+        .map(rate -> List.of(LimitAdvice.ofRate(rate).line(orchestrator)))
+        .or(() ->
+            Optional.ofNullable(replica.estimate())
+                .filter(known -> known.rate() > 0)
+                .map(known -> LimitAdvice.ofRate(known.rate()))
+                .map(advice ->
+                    List.of("# Only if " + advice.condition() + ":", advice.line(orchestrator))))
+        .orElse(List.of());
   }
 }

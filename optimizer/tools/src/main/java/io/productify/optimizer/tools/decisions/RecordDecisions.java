@@ -1,8 +1,8 @@
 package io.productify.optimizer.tools.decisions;
 
 import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
-import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.recording.Recording;
 import io.productify.optimizer.adapters.recording.RecordingWriter;
 import io.productify.optimizer.adapters.recording.Summary;

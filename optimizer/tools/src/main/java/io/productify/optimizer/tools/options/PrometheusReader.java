@@ -1,10 +1,12 @@
 package io.productify.optimizer.tools.options;
 
 import io.productify.control.NearestName;
+import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
 import io.productify.optimizer.adapters.prometheus.PrometheusLoads;
 import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.adapters.prometheus.ScrapedSetup;
+import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.load.HistorySource;
@@ -19,7 +21,7 @@ import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory;
-import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
@@ -48,18 +50,15 @@ public final class PrometheusReader {
   /** Prometheus allows at most 11,000 points. */
   private static final int POINTS_PER_QUERY = 10_000;
 
+  /** The usual limit on the queries about a fleet. */
+  public static final double QUERIES_PER_SECOND = 10;
+
   private PrometheusReader() {}
 
   /** Returns the load of each step. */
   public static Trace load(PrometheusSettings settings, ScalingTarget target, TimeGrid steps) {
-    return ask(
-        settings,
-        vertx -> {
-          try (PrometheusMetricsSource source =
-              new PrometheusMetricsSource(vertx, settings, () -> {})) {
-            return load(source, target, steps, () -> hint(settings, target, steps));
-          }
-        });
+    return ofTheSource(
+        settings, source -> load(source, target, steps, () -> hint(settings, target, steps)));
   }
 
   /** Does the same with any source. */
@@ -85,34 +84,6 @@ public final class PrometheusReader {
                   hint.get()));
     }
     return new Trace(steps, rates);
-  }
-
-  /** Returns load, processor use and counts at each point of a grid. */
-  public static UsageHistory usage(
-      PrometheusSettings settings, SignalSettings signals, ScalingTarget target, TimeGrid grid) {
-    return ask(
-        settings,
-        vertx -> {
-          List<UsageHistory> parts;
-          try (PrometheusSignals source =
-              new PrometheusSignals(vertx, settings, signals, () -> {})) {
-            parts = parts(grid, part -> source.usage(target, part));
-          }
-          UsageHistory history = UsageHistory.joined(grid, parts);
-          if (history.has(Usage.REQUEST_RATE)) {
-            return history;
-          }
-          throw new IllegalArgumentException(
-              (target.identity().load().isPresent()
-                      ? "Prometheus has no requests of %s in this time: check --from and --to; optimizer doctor lists the loads"
-                          .formatted(described(target))
-                      : "Prometheus has no requests of %s in this time: check --app, --from and --to, and that it has %s with the label %s"
-                          .formatted(
-                              target.name(),
-                              settings.series().requestCounter(),
-                              settings.series().appLabel()))
-                  + hint(settings, target, grid));
-        });
   }
 
   /** Returns the rate of one replica and its latency in each step of a grid. */
@@ -146,61 +117,42 @@ public final class PrometheusReader {
   /** Returns what a plan with a given capacity would read; it may hold no load. */
   public static MetricsReading reading(
       PrometheusSettings settings, ScalingTarget target, Instant now) {
-    return ask(
+    // Without a count, no replica is taken for one too many.
+    return ofTheSource(
         settings,
-        vertx -> {
-          try (PrometheusMetricsSource source =
-              new PrometheusMetricsSource(vertx, settings, () -> {})) {
-            // Without a count, no replica is taken for one too many.
-            return awaited(
+        source ->
+            awaited(
                 source.read(
-                    new MetricsQuery(target, target.isCpu() ? 0 : 1, now, Size.OPTIONAL, false)));
-          }
-        });
+                    new MetricsQuery(target, target.isCpu() ? 0 : 1, now, Size.OPTIONAL, false))));
   }
 
   /** Returns the resources of the replicas. The load comes first, because it may name them. */
   public static List<ResourceUse> resources(PrometheusSettings settings, ResourceQuery query) {
-    return ask(
+    return ofTheSource(
         settings,
-        vertx -> {
-          try (PrometheusMetricsSource source =
-              new PrometheusMetricsSource(vertx, settings, () -> {})) {
-            return awaited(
+        source ->
+            awaited(
                 source
                     .read(new MetricsQuery(query.target(), 1, query.now(), Size.REPORTED, false))
-                    .thenCompose(window -> source.readResources(query)));
-          }
-        });
+                    .thenCompose(window -> source.readResources(query))));
   }
 
   /** Returns the matchers that may name the replicas which export any resource. */
   public static List<LabelMatcher> namesOfReplicas(PrometheusSettings settings, Instant now) {
-    return ask(
-        settings,
-        vertx -> {
-          try (PrometheusMetricsSource source =
-              new PrometheusMetricsSource(vertx, settings, () -> {})) {
-            return awaited(source.namesOfReplicas(now));
-          }
-        });
+    return ofTheSource(settings, source -> awaited(source.namesOfReplicas(now)));
   }
 
   /**
    * Returns the last hour of a queue. The window comes first, because it finds the scrape interval.
    */
   public static QueueReading queue(PrometheusSettings settings, ScalingTarget target, Instant now) {
-    return ask(
+    return ofTheSource(
         settings,
-        vertx -> {
-          try (PrometheusMetricsSource source =
-              new PrometheusMetricsSource(vertx, settings, () -> {})) {
-            return awaited(
+        source ->
+            awaited(
                 source
                     .read(new MetricsQuery(target, 1, now, Size.OPTIONAL, false))
-                    .thenCompose(window -> source.readQueue(target, 3600, now)));
-          }
-        });
+                    .thenCompose(window -> source.readQueue(target, 3600, now))));
   }
 
   /**
@@ -235,12 +187,38 @@ public final class PrometheusReader {
     return target.identity().load().map(NamedLoad::text).orElse(target.name());
   }
 
+  /** Returns what a task finds in the fleet. */
+  public static <T> T ofTheFleet(
+      PrometheusSettings settings, double queriesPerSecond, Function<FleetSource, T> task) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusFleet fleet =
+              new PrometheusFleet(
+                  QueryApi.Connector.http(vertx, () -> {}), settings, queriesPerSecond)) {
+            return task.apply(fleet);
+          }
+        });
+  }
+
+  private static <T> T ofTheSource(
+      PrometheusSettings settings, Function<PrometheusMetricsSource, T> question) {
+    return ask(
+        settings,
+        vertx -> {
+          try (PrometheusMetricsSource source =
+              new PrometheusMetricsSource(vertx, settings, () -> {})) {
+            return question.apply(source);
+          }
+        });
+  }
+
   /** Asks a question with a client of its own; a failure names the address that was asked. */
   private static <T> T ask(PrometheusSettings settings, Function<Vertx, T> question) {
     Vertx vertx = Vertx.vertx();
     try {
       return question.apply(vertx);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException | MetricsUnavailableException e) {
       throw new IllegalArgumentException(
           "%s (asked at %s)".formatted(e.getMessage(), settings.endpoint().url()), e);
     } finally {

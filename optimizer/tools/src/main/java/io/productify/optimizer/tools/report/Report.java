@@ -1,12 +1,10 @@
 package io.productify.optimizer.tools.report;
 
-import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
-import io.productify.optimizer.adapters.prometheus.client.QueryApi;
-import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.simulation.InventedFleet;
 import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.options.ApplicationOptions;
+import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.tools.output.Json;
 import io.productify.optimizer.tools.output.Progress;
 import io.productify.optimizer.tools.output.TextTable;
@@ -16,7 +14,6 @@ import io.productify.optimizer.tools.report.survey.ReportOptions;
 import io.productify.optimizer.tools.report.survey.ServiceReport;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
-import io.vertx.mutiny.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +62,7 @@ public final class Report extends Tool {
       names = "--queries-per-second",
       paramLabel = "N",
       description = "Highest rate of queries.")
-  private double queriesPerSecond = 10;
+  private double queriesPerSecond = PrometheusReader.QUERIES_PER_SECOND;
 
   @Option(names = "--out", paramLabel = "DIR", description = "Folder for the two files.")
   private Path out = Path.of(".");
@@ -102,14 +99,13 @@ public final class Report extends Tool {
     tell(
         "reading %s, with at most %s queries a second and %d at once"
             .formatted(address, TextTable.four(queriesPerSecond), workers()));
-    Vertx vertx = Vertx.vertx();
-    try (PrometheusFleet fleet =
-        new PrometheusFleet(QueryApi.Connector.http(vertx, () -> {}), settings, queriesPerSecond)) {
-      return survey(new FleetSurvey(fleet, options), Optional.of(address));
-    } catch (MetricsUnavailableException e) {
-      return failed("%s (asked at %s)".formatted(e.getMessage(), address));
-    } finally {
-      vertx.closeAndAwait();
+    try {
+      return PrometheusReader.ofTheFleet(
+          settings,
+          queriesPerSecond,
+          fleet -> survey(new FleetSurvey(fleet, options), Optional.of(address)));
+    } catch (IllegalArgumentException e) {
+      return failed(e.getMessage());
     }
   }
 

@@ -1,14 +1,14 @@
 package io.productify.optimizer.adapters.prometheus;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
 import io.productify.optimizer.adapters.prometheus.client.Access;
 import io.productify.optimizer.adapters.prometheus.client.Endpoint;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
 import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.within;
-
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;

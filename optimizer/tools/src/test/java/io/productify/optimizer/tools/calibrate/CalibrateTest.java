@@ -26,13 +26,11 @@ class CalibrateTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {
-        "--app shop | --group must not be empty",
         "--group web | --app must not be empty",
         "--group web --app shop --utilization 0 | --utilization must be above 0 and at most 1, was 0.0",
-        "--group web --app shop --slowdown 1 | --slowdown must be above 1, was 1.0",
         "--group web --app shop --prometheus ftp://x | --prometheus must be http://host",
         "--group web --app shop --from yesterday | --from must be a time such as 2026-01-01T14:03:00Z",
-        "--group web --app shop --from 2026-01-02T00:00:00Z --to 2026-01-01T00:00:00Z | there must be 2 to 1000000 steps of 15 s, were -5760",
+        "--group web --app shop --from 2026-01-02T00:00:00Z --to 2026-01-01T00:00:00Z | there must be 2 to 1000000 steps of 300 s, were -288",
       })
   void aMistakeInTheOptionsIsOneLine(String options, String message) {
     Outcome outcome = run(options);
@@ -49,12 +47,11 @@ class CalibrateTest {
   void aNameThatIsBlankIsOneLine() {
     StringWriter err = new StringWriter();
     int code =
-        Outcome.commandLine()
-            .setErr(new PrintWriter(err, true))
-            .execute("calibrate", "--group", " ", "--app", "shop");
+        Outcome.commandLine().setErr(new PrintWriter(err, true)).execute("calibrate", "--app", " ");
     assertThat(code).isEqualTo(2);
     assertThat(err.toString())
-        .isEqualTo("optimizer calibrate: --group must not be empty (see --help)\n");
+        .isEqualTo(
+            "optimizer calibrate: --app must not be empty, unless --load is given (see --help)\n");
   }
 
   @Test
@@ -82,13 +79,12 @@ class CalibrateTest {
             "--from=TIME",
             "--to=TIME",
             "--utilization=SHARE",
-            "--slowdown=TIMES",
             "--json",
             "Exit code");
   }
 
   @ParameterizedTest(name = "{0}={1}")
-  @CsvSource({"optimizer.scrape-interval-seconds, often", "optimizer.weight.request, 0"})
+  @CsvSource({"optimizer.scrape-interval-seconds, often", "optimizer.platform, mesos"})
   void aBadKeyOfTheConfigurationIsOneLine(String key, String value) {
     System.setProperty(key, value);
     try {

@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.optimizer.adapters.prometheus.RealPrometheus;
 import io.productify.optimizer.tools.Outcome;
-import io.productify.optimizer.tools.calibrate.estimate.SyntheticService;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The command {@code calibrate} against a Prometheus as it is installed, which holds a day of a
@@ -34,7 +35,7 @@ class RealCalibrateTest {
 
   @BeforeAll
   static void start() throws IOException, InterruptedException {
-    String history = SyntheticService.ofDays(1).openMetrics("shop", "web", "server");
+    String history = SyntheticService.openMetrics();
     prometheus = RealPrometheus.holding(directory, history);
   }
 
@@ -50,45 +51,75 @@ class RealCalibrateTest {
     return Outcome.of(arguments);
   }
 
-  /** 59.17 requests/s at 75 %, times 0.05 s, times the weight 0.05; replicas take 3 points. */
-  @Test
-  void whatAReplicaServesAndHowLongItStartsIsFound() throws IOException {
-    Outcome outcome = run("--group web --app shop --task server --json " + DAY);
+  @ParameterizedTest
+  @CsvSource({
+    "--app shop, 0.7",
+    "--app shop --group web --task server, 0.7",
+    "--load default:shop --job shop --group web --utilization 0.5, 0.5"
+  })
+  void whatAReplicaServesAndHowLongItStartsIsFound(String options, double share)
+      throws IOException {
+    Outcome outcome = run(options + " --json " + DAY);
     assertThat(outcome.err()).isEmpty();
     assertThat(outcome.code()).isZero();
     JsonNode report = JSON.readTree(outcome.out());
-    JsonNode replica = report.get("replica");
-    assertThat(replica.get("requests_per_second").asDouble())
-        .isCloseTo(SyntheticService.truth(0.75), withinPercentage(3));
-    assertThat(replica.get("response_seconds").asDouble()).isEqualTo(0.05, within(1e-6));
-    assertThat(replica.get("capacity_per_replica").asDouble())
-        .isEqualTo(replica.get("requests_per_second").asDouble() * 0.05 * 0.05, within(1e-6));
-    assertThat(report.get("stretches").get("used").asInt()).isGreaterThan(1000);
-    JsonNode startup = report.get("startup");
-    assertThat(startup.get("until").asText()).isEqualTo("serving");
-    assertThat(startup.get("starts")).hasSizeGreaterThanOrEqualTo(3);
-    assertThat(startup.get("median_seconds").asDouble()).isEqualTo(45);
-    assertThat(startup.get("startup_delay_steps").asInt()).isEqualTo(3);
-    assertThat(report.get("policy").asText())
-        .startsWith("strategy \"productify-scaler\" {\n  metric_app_name = \"shop\"\n")
-        .contains("  override_startup_delay = 3\n", "  requests_per_second_per_replica = ");
+    assertThat(report.at("/replica/served/requests_per_second").asDouble())
+        .as(outcome.out())
+        .isBetween(
+            0.7 * SyntheticService.REQUESTS_PER_REPLICA,
+            1.0 * SyntheticService.REQUESTS_PER_REPLICA);
+    assertThat(report.at("/replica/estimate/rate").asDouble())
+        .as(outcome.out())
+        .isCloseTo(SyntheticService.rateAt(share), withinPercentage(3));
+    assertThat(report.at("/replica/startup_seconds/value").asInt())
+        .isCloseTo(SyntheticService.STARTUP_SECONDS, within(15));
+    assertThat(report.get("policy")).hasSize(3);
   }
 
   @Test
-  void theTableEndsWithTheBlockToPaste() {
-    Outcome outcome = run("--group web --app shop --task server " + DAY);
+  void theTextEndsWithTheLinesOfAPolicy() {
+    Outcome outcome = run("--app shop " + DAY);
     assertThat(outcome.code()).isZero();
     assertThat(outcome.out())
-        .startsWith(
-            "shop, group web, task server: 2026-01-05T00:00:00Z to 2026-01-05T23:59:45Z, 5760"
-                + " points")
-        .contains(
-            "\nrequests/s of a replica: ",
-            "\ncapacity of a replica: ",
-            "\nstartup delay: median 45 s, ",
-            "  2 -> 3  45 s\n",
-            "\nstrategy \"productify-scaler\" {\n")
-        .endsWith("}\n");
+        .startsWith("replicas of shop: nomad/default/shop/web, by its name\n")
+        .contains("requests/s, at 70 % of their CPU request\n", "  # Only if a load test confirms")
+        .containsPattern(
+            "\n  requests_per_second_per_replica = 8\\d\n  startup_delay = \"\\d+s\"\n$");
+  }
+
+  @Test
+  void aLoadThatIsCpuGetsNoRateOfRequests() {
+    Outcome outcome = run("--load cpu --job shop --group web " + DAY);
+    assertThat(outcome.out())
+        .as(outcome.err())
+        .contains("nomad/default/shop/web", "startup_delay")
+        .doesNotContain("requests_per_second_per_replica");
+  }
+
+  @Test
+  void aQueryIsALoad() {
+    Outcome outcome =
+        run("--load query --query sum(rate(pfy_total_requests[1m])) --job shop --group web " + DAY);
+    assertThat(outcome.out())
+        .as(outcome.err())
+        .containsPattern("requests_per_second_per_replica = 8\\d\n");
+  }
+
+  @Test
+  void withoutItsWorkloadTheReplicasAreCountedByTheLoad() {
+    Outcome outcome = run("--group wbe --app shop " + DAY);
+    assertThat(outcome.out())
+        .contains("by the load's own series", "its CPU use or its CPU request is not known")
+        .doesNotContain("Add to the policy");
+  }
+
+  @Test
+  void aHistoryThatShowsNothingFailsAndSaysWhatIsMissing() {
+    Outcome outcome =
+        run("--group wbe --app shop --from 2026-01-05T00:00:00Z --to 2026-01-05T00:30:00Z");
+    assertThat(outcome.code()).isEqualTo(1);
+    assertThat(outcome.out()).contains("it needs an hour of good responses", "three scale-ups");
+    assertThat(outcome.err().lines()).singleElement().asString().contains("history is not enough");
   }
 
   @Test
@@ -98,48 +129,9 @@ class RealCalibrateTest {
     assertThat(outcome.out()).isEmpty();
     assertThat(outcome.err())
         .isEqualTo(
-            "optimizer calibrate: Prometheus has no requests of shpo in this time: check --app,"
-                + " --from and --to, and that it has pfy_total_requests with the label app; did you mean default:shop? (asked"
-                + " at "
+            "optimizer calibrate: Prometheus has no load of shpo from 2026-01-05T00:00:00Z to 2026-01-06T00:00:00Z; did you mean default:shop? (asked at "
                 + prometheus.url()
                 + ")\n");
-  }
-
-  @Test
-  void aGroupThatNobodyKnowsTellsNothingAndSaysWhatIsMissing() {
-    Outcome outcome = run("--group wbe --app shop --task server " + DAY);
-    assertThat(outcome.code()).isEqualTo(1);
-    assertThat(outcome.out())
-        .contains(
-            "requests/s and capacity of a replica: not enough: the processor use of its allocations"
-                + " is unknown\n",
-            "startup delay: not enough: the desired and the running counts are unknown\n",
-            "check --group")
-        .doesNotContain("strategy");
-    assertThat(outcome.err().lines()).singleElement().asString().contains("history is not enough");
-  }
-
-  @Test
-  void anHourOfSteadyLoadHasNoFigureAndNoKeyOfTheBlock() throws IOException {
-    Outcome outcome =
-        run(
-            "--group web --app shop --task server --json"
-                + " --from 2026-01-05T00:00:00Z --to 2026-01-05T01:00:00Z");
-    assertThat(outcome.code()).isEqualTo(1);
-    JsonNode report = JSON.readTree(outcome.out());
-    assertThat(report.get("replica").get("not_enough").asText()).contains("a line needs 4 levels");
-    assertThat(report.get("replica").has("requests_per_second")).isFalse();
-    assertThat(report.get("startup").get("not_enough").asText()).contains("3 are needed");
-    assertThat(report.get("policy").isNull()).isTrue();
-  }
-
-  @Test
-  void whatIsNotKnownOfTheTwoIsLeftOutOfTheBlock() throws IOException {
-    Outcome outcome = run("--group web --app shop --task other --json " + DAY);
-    assertThat(outcome.code()).isZero();
-    assertThat(JSON.readTree(outcome.out()).get("policy").asText())
-        .contains("override_startup_delay = 3")
-        .doesNotContain("requests_per_second_per_replica");
   }
 
   @Test

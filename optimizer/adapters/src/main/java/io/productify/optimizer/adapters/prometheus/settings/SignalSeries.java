@@ -25,8 +25,6 @@ public enum SignalSeries {
   FREE_CPU("nomad_client_unallocated_cpu", "Gauge, MHz of a node that no allocation has"),
   FREE_MEMORY("nomad_client_unallocated_memory", "Gauge, MiB of a node that no allocation has"),
   QUEUED("nomad_nomad_job_summary_queued", "Gauge of allocations that wait for a node"),
-  STARTING("nomad_nomad_job_summary_starting", "Gauge of allocations that start"),
-  RUNNING("nomad_nomad_job_summary_running", "Gauge of allocations that run"),
   FAILED("nomad_nomad_job_summary_failed", "Gauge of allocations that failed"),
   RESPONSE_TIME_BUCKET(
       "pfy_response_time_seconds_bucket",

@@ -68,11 +68,6 @@ record AllocationQueries(SignalSettings settings, ScalingTarget target, int span
     return queries;
   }
 
-  /** Returns the queries of the CPU of all tasks, as they were read. */
-  Map<Signal, String> cpuOfAll() {
-    return cpu(cpuPercent(series(SignalSeries.CPU_TICKS)));
-  }
-
   /** The counter appears with a start, and grows with a restart. */
   private String startedWithin(long seconds) {
     String before =

@@ -34,13 +34,6 @@ public record SignalQueries(
   /** Time for which a failed allocation counts. */
   private static final String RECENTLY = "[5m]";
 
-  /** Columns of a usage history that are signals. */
-  private static final Map<Usage, Signal> USAGE_SIGNALS =
-      Map.of(
-          Usage.REQUEST_RATE, Signal.REQUEST_RATE,
-          Usage.RESPONSE_SECONDS, Signal.RESPONSE_MS,
-          Usage.PROCESSOR, Signal.AVERAGE_CPU,
-          Usage.MEASURED, Signal.MEASURED);
 
   private ScalingTarget target() {
     return found.target();
@@ -68,24 +61,6 @@ public record SignalQueries(
     return queries;
   }
 
-  /** Returns the query of every column of a usage history that can be read of a target. */
-  public Map<Usage, String> usage() {
-    Map<Signal, String> signals = of(Duration.ZERO);
-    signals.putAll(allocations().cpuOfAll());
-    Map<Usage, String> queries = new EnumMap<>(Usage.class);
-    USAGE_SIGNALS.forEach((usage, signal) ->
-        Optional.ofNullable(signals.get(signal)).ifPresent(query -> queries.put(usage, query)));
-    Optional<String> running = summary(SignalSeries.RUNNING);
-    running.ifPresent(query -> queries.put(Usage.RUNNING, query));
-    // Without one of the three metrics the sum would be too low.
-    running
-        .flatMap(sum -> summary(SignalSeries.STARTING).map(more -> sum + " + " + more))
-        .flatMap(sum -> summary(SignalSeries.QUEUED).map(more -> sum + " + " + more))
-        .ifPresent(query -> queries.put(Usage.ASKED, query));
-    // The counter itself, because a rate needs a second scrape.
-    instances(" > 0").ifPresent(query -> queries.put(Usage.SERVING, query));
-    return queries;
-  }
 
   private LoadQueries load() {
     return found.queries(dialect);
@@ -96,20 +71,20 @@ public record SignalQueries(
     return DefaultSeriesQueries.of(found.series(), List.of(target()), rates()).selector(metric);
   }
 
-  /** Counts the replicas whose counter of requests meets a condition; empty behind a proxy. */
-  private Optional<String> instances(String condition) {
+  /** Counts the replicas that have a counter of requests; empty behind a proxy. */
+  private Optional<String> instances() {
     return Optional.of(load())
         .filter(load -> !load.isCountedByProxy())
         .flatMap(load -> load.ofCounters(PromQl::selector))
         .map(requests ->
-            "count(sum by (%s) (%s)%s)".formatted(MetricNames.INSTANCE_LABEL, requests, condition));
+            "count(sum by (%s) (%s))".formatted(MetricNames.INSTANCE_LABEL, requests));
   }
 
   /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */
   public Map<Usage, String> latencies(int stepSeconds, double percent) {
     int span = Math.max(stepSeconds, found.spans().seconds());
     LoadQueries load = load();
-    String meanReplicas = new ReplicaCounts(target(), load, span).onNomad(instances(""));
+    String meanReplicas = new ReplicaCounts(target(), load, span).onNomad(instances());
     Map<Usage, String> queries = new EnumMap<>(Usage.class);
     queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load.requestRate(span), meanReplicas));
     double share = percent / 100;
@@ -143,7 +118,7 @@ public record SignalQueries(
   /** Returns the query of the mean count of each step, by whichever series tell it. */
   public String meanReplicas(int stepSeconds) {
     return new ReplicaCounts(target(), load(), Math.max(stepSeconds, found.spans().seconds()))
-        .mean(instances(""));
+        .mean(instances());
   }
 
   /** Returns those queries, and the ones of the failed and the unanswered share. */

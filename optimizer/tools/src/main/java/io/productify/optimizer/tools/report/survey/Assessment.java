@@ -166,20 +166,7 @@ final class Assessment {
 
   /** Returns the row, which has no replay if there is a reason not to scale the service. */
   ServiceReport report(Optional<String> unscalable) {
-    Past past =
-        new Past(
-            judged.days(),
-            judged.hoursPerWeek(judged::ran),
-            outcomes.goodPercent(),
-            outcomes.lostPercent(),
-            outcomes.unansweredPercent(),
-            capacity.map(LatencyCapacity::requestsPerSecond).orElse(Double.NaN),
-            capacity.filter(LatencyCapacity::isLimit).isPresent(),
-            judged.slowdown(),
-            terms.startup(),
-            terms.minimum(bounds),
-            spec.cores(),
-            spec.gibibytes());
+    Past past = past();
     return unscalable
         .map(cause -> ServiceReport.of(match, Verdict.NOT_TO_SCALE, cause))
         .or(() -> obstacle().map(cause -> ServiceReport.of(match, Verdict.NOT_REPLAYED, cause)))
@@ -188,8 +175,43 @@ final class Assessment {
         .with(Use.of(judged.usage(), spec));
   }
 
-  private Optional<String> obstacle() {
+  private Past past() {
+    return new Past(
+        judged.days(),
+        judged.hoursPerWeek(judged::ran),
+        outcomes.goodPercent(),
+        outcomes.lostPercent(),
+        outcomes.unansweredPercent(),
+        capacity.map(LatencyCapacity::requestsPerSecond).orElse(Double.NaN),
+        capacity.filter(LatencyCapacity::isLimit).isPresent(),
+        judged.slowdown(),
+        terms.startup(),
+        terms.minimum(bounds),
+        spec.cores(),
+        spec.gibibytes());
+  }
 
+  /**
+   * @param cpuShare the share of its CPU request at which a replica is estimated
+   */
+  Calibration calibration(double cpuShare) {
+    String withheld = withheld(past());
+    return new Calibration(
+        match.workload().map(known -> known.id() + ", ").orElse("") + match.how(),
+        options.on(match.workloads()).platform(),
+        unit,
+        judged.days(),
+        capacity.orElse(null),
+        likelyCapacity
+            .filter(any -> withheld.isEmpty())
+            .map(known -> known.atCpu(cpuShare))
+            .map(known -> new Calibration.Estimate(known.rate(), known.limit()))
+            .orElse(null),
+        withheld,
+        terms.measuredStartup().orElse(null));
+  }
+
+  private Optional<String> obstacle() {
     if (whole.length() - firstPlayed < ServiceHistory.DAY) {
       return Optional.of(
           String.format(

@@ -1,13 +1,16 @@
 package io.productify.optimizer.tools.report.survey;
 
 import io.productify.control.NearestName;
+import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsUnavailableException;
+import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.load.fleet.LoadNames;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
+import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Use;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
 import java.time.Instant;
@@ -18,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -71,6 +75,89 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
               .formatted(matches.size(), matches.get(0).name()));
     }
     return tasks;
+  }
+
+  /**
+   * Returns what the history shows of one replica of a target.
+   *
+   * @param cpuShare the share of its CPU request at which a replica is estimated
+   * @throws MetricsUnavailableException if the store cannot be read
+   */
+  public Calibration calibration(ScalingTarget target, double cpuShare) {
+    Match match = matchOf(target);
+    List<String> ids = match.workloads().stream().map(Workload::id).toList();
+    String cause =
+        ids.size() > 1
+            ? "several workloads fit it, such as %s and %s".formatted(ids.get(0), ids.get(1))
+            : "no series counts them while it had load";
+    return Optional.of(match)
+        .filter(any -> ids.size() == 1 || (ids.isEmpty() && !target.isCpu()))
+        .map(any -> source.history(match.load(), match.workload(), options.period()))
+        .filter(read -> countsReplicas(match, read))
+        .flatMap(ServiceHistory::of)
+        .map(history -> new Assessment(match, history, spec(match), options).calibration(cpuShare))
+        .orElseGet(() ->
+            Calibration.uncounted(
+                match,
+                options.on(match.workloads()).platform(),
+                cause
+                    + ": name the workload with --namespace and --app, or on Nomad with --job and --group"));
+  }
+
+  /** A single server or reporter may be a load balancer or a collector. */
+  private static boolean countsReplicas(Match match, UsageHistory read) {
+    return match.workload().isPresent()
+        || new Percentile(90).evaluate(read.points(Usage.RUNNING)) > 1;
+  }
+
+  /** A workload that the target names comes before the rules of the report. */
+  private Match matchOf(ScalingTarget target) {
+    Identity identity = target.identity();
+    List<Workload> possible =
+        source.workloads(end()).stream()
+            .filter(each -> each.kind().isScalable())
+            .filter(each -> agree(each.namespace(), identity.namespace()))
+            .filter(each -> agree(each.group(), target.group()))
+            .filter(each -> each.group().isEmpty() || agree(each.name(), identity.job()))
+            .toList();
+    List<Workload> named =
+        possible.stream()
+            .filter(each -> List.of(identity.name(), identity.job()).contains(each.name()))
+            .toList();
+    FoundLoad load = loadOf(identity);
+    return named.isEmpty() && !target.isCpu()
+        ? matches(List.of(load), possible).getFirst()
+        : new Match(load, named, "by its name", true, OptionalInt.empty());
+  }
+
+  private static boolean agree(String one, String other) {
+    return one.isEmpty() || other.isEmpty() || one.equals(other);
+  }
+
+  /** No list has a query or a sum of loads, so nothing is known of their counters. */
+  private FoundLoad loadOf(Identity identity) {
+    NamedLoad load = identity.loadOrDefault();
+    Optional<FoundLoad> listed =
+        source.loads(end()).stream()
+            .filter(each -> each.load().equals(load))
+            .filter(each -> agree(each.namespace(), identity.namespace()))
+            .findFirst();
+    return new FoundLoad(
+        load,
+        identity.namespace(),
+        identity.matchers(),
+        Double.NaN,
+        OptionalInt.empty(),
+        listed.filter(FoundLoad::isQueue).isPresent(),
+        listed.map(FoundLoad::pods).orElse(Set.of()),
+        listed.map(FoundLoad::counter).orElse(FoundLoad.Counter.UNKNOWN));
+  }
+
+  private Workload.Spec spec(Match match) {
+    return match
+        .workload()
+        .map(workload -> source.spec(workload, end()))
+        .orElse(Workload.Spec.UNKNOWN);
   }
 
   private void requireIncluded(List<Workload> workloads) {
@@ -220,20 +307,14 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
     UsageHistory read = source.history(match.load(), match.workload(), options.period());
     if (match.count().isPresent()) {
       read = read.with(Usage.RUNNING, step -> match.count().getAsInt());
-    } else if (match.workload().isEmpty()
-        && !(new Percentile(90).evaluate(read.points(Usage.RUNNING)) > 1)) {
-      // A single server or reporter may be a load balancer or a collector.
+    } else if (!countsReplicas(match, read)) {
       return ServiceReport.of(
           match,
           Verdict.NOT_MATCHED,
           "no workload has its name, and its own series tell no count: add %s, with deployment/NAMESPACE/NAME, statefulset/NAMESPACE/NAME, nomad/NAMESPACE/JOB/GROUP, swarm/NAME or a constant count"
               .formatted(match.option("WORKLOAD")));
     }
-    Workload.Spec spec =
-        match
-            .workload()
-            .map(workload -> source.spec(workload, end()))
-            .orElse(Workload.Spec.UNKNOWN);
+    Workload.Spec spec = spec(match);
     UsageHistory known = read;
     Optional<String> unscalable =
         Unscalable.of(match, spec, new ServiceHistory(read))

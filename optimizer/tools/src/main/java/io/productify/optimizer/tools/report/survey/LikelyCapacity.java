@@ -66,6 +66,10 @@ record LikelyCapacity(Resource cpu, Optional<Resource> workers, boolean exported
     return rateOf(limitingWorkers().orElse(cpu));
   }
 
+  LikelyCapacity atCpu(double share) {
+    return new LikelyCapacity(cpu.statedAt(share), workers, exported);
+  }
+
   LikelyCapacity ofCpuAlone() {
     return new LikelyCapacity(cpu, Optional.empty(), false);
   }

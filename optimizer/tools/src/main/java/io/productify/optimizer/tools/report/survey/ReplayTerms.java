@@ -94,9 +94,13 @@ record ReplayTerms(
     return options.startupSeconds().stream()
         .mapToObj(seconds -> new Setting(seconds, "by --startup-delay"))
         .findAny()
-        .or(() -> measured(spec.startupSeconds(), "the median of today's pods"))
-        .or(() -> measured(whole.startupSeconds(), "the median of its scale-ups"))
+        .or(this::measuredStartup)
         .orElse(new Setting(ASSUMED_STARTUP_SECONDS, "assumed; --startup-delay sets it"));
+  }
+
+  Optional<Setting> measuredStartup() {
+    return measured(spec.startupSeconds(), "the median of today's pods")
+        .or(() -> measured(whole.startupSeconds(), "the median of its scale-ups"));
   }
 
   /** A longer time is that of a pod which became ready again, or of a full cluster. */

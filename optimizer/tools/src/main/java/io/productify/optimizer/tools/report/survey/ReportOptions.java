@@ -57,6 +57,10 @@ public record ReportOptions(
 
   /** Returns the options for all services, without prices. */
   public static ReportOptions of(TimeGrid period) {
+    return of(period, Platform.KUBERNETES);
+  }
+
+  public static ReportOptions of(TimeGrid period, Platform platform) {
     return new ReportOptions(
         period,
         new Selection(List.of(), List.of(), Map.of()),
@@ -64,7 +68,7 @@ public record ReportOptions(
         OptionalInt.empty(),
         OptionalInt.empty(),
         Optional.empty(),
-        Platform.KUBERNETES,
+        platform,
         ZoneOffset.UTC);
   }
 
