@@ -19,7 +19,9 @@ final class TableExport {
   /** A comma is tried late, because it is also a decimal mark. */
   private static final List<Character> SEPARATORS = List.of('\t', ';', '|', ',', CellRows.BLANKS);
 
-  private static final int ROWS_FOR_THE_LAYOUT = 400;
+  /** The first ones show the layout. */
+  private static final int ROWS_AT_ONCE = 400;
+
   private static final int MAX_REMEMBERED_SERIES = 20_000;
 
   private static final Pattern TOTAL =
@@ -90,9 +92,9 @@ final class TableExport {
 
   private static List<Row> firstRows(Path file, char separator) throws IOException {
     try (BufferedReader text = TextFile.open(file)) {
-      return new CellRows(text, separator).next(ROWS_FOR_THE_LAYOUT);
+      return new CellRows(text, separator).next(ROWS_AT_ONCE);
     } catch (Mistake e) {
-      // With another separator, the quotes of a file are out of place.
+      // With another separator, a file may seem to have too many columns.
       if (separator == ',') {
         throw e;
       }
@@ -104,7 +106,9 @@ final class TableExport {
   private TraceOptions readAll(Path file, TraceOptions options) throws IOException {
     try (BufferedReader text = TextFile.open(file)) {
       CellRows rows = new CellRows(text, separator);
-      for (List<Row> batch = rows.next(); !batch.isEmpty(); batch = rows.next()) {
+      for (List<Row> batch = rows.next(ROWS_AT_ONCE);
+          !batch.isEmpty();
+          batch = rows.next(ROWS_AT_ONCE)) {
         for (Row row : batch) {
           try {
             add(row);
