@@ -34,7 +34,6 @@ public record SignalQueries(
   /** Time for which a failed allocation counts. */
   private static final String RECENTLY = "[5m]";
 
-
   private ScalingTarget target() {
     return found.target();
   }
@@ -61,7 +60,6 @@ public record SignalQueries(
     return queries;
   }
 
-
   private LoadQueries load() {
     return found.queries(dialect);
   }
@@ -76,8 +74,7 @@ public record SignalQueries(
     return Optional.of(load())
         .filter(load -> !load.isCountedByProxy())
         .flatMap(load -> load.ofCounters(PromQl::selector))
-        .map(requests ->
-            "count(sum by (%s) (%s))".formatted(MetricNames.INSTANCE_LABEL, requests));
+        .map(requests -> "count(sum by (%s) (%s))".formatted(MetricNames.INSTANCE_LABEL, requests));
   }
 
   /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */
