@@ -97,6 +97,20 @@ public abstract class Tool implements Callable<Integer> {
     }
   }
 
+  /**
+   * Refuses options that would do nothing.
+   *
+   * @param when as in {@code on a recording}
+   */
+  public static void refuse(CommandLine command, List<String> options, String when) {
+    for (String option : options) {
+      if (command.getParseResult().hasMatchedOption(option)) {
+        throw new ParameterException(
+            command, "%s has no effect %s, so leave it out".formatted(option, when));
+      }
+    }
+  }
+
   /** Prints which option is wrong, and returns exit code 2. */
   public static int explain(ParameterException mistake, String[] arguments) {
     CommandLine command = mistake.getCommandLine();

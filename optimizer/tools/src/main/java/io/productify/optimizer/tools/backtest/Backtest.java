@@ -208,10 +208,7 @@ public final class Backtest extends Tool {
       require(
           cpuRequest > 0 && cpuRequest < Double.POSITIVE_INFINITY,
           "--cpu-request must be above 0 cores, was " + cpuRequest);
-      NOT_OF_CPU.forEach(option ->
-          require(
-              !command().getParseResult().hasMatchedOption(option),
-              option + " has no effect with --cpu-request, so leave it out"));
+      refuse(command(), NOT_OF_CPU, "with --cpu-request");
       capacity = cpuRequest * conditions.takeCpuCeiling();
     }
     List<Contender> contenders = conditions.contenders();
@@ -229,10 +226,7 @@ public final class Backtest extends Tool {
       require(
           maxWaitSeconds >= 1 && maxWaitSeconds <= 7200,
           "--max-wait must be 1 s to 2 h, was %s s".formatted(maxWaitSeconds));
-      QueueBacktest.UNUSED.forEach(option ->
-          require(
-              !command().getParseResult().hasMatchedOption(option),
-              option + " has no effect with --max-wait, so leave it out"));
+      refuse(command(), QueueBacktest.UNUSED, "with --max-wait");
     }
     require(mostSteps >= 1, "--most-steps must be at least 1, was " + mostSteps);
     require(

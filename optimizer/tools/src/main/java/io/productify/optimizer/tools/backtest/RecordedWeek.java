@@ -59,9 +59,7 @@ record RecordedWeek(Summary summary, UsageHistory minutes) {
   /** Sets the options that are not typed, and returns them as they would be typed. */
   String setDefaults(CommandLine command) {
     Predicate<String> typed = command.getParseResult()::hasMatchedOption;
-    OF_EXPORTS.forEach(option ->
-        Tool.require(
-            !typed.test(option), option + " has no effect on a recording, so leave it out"));
+    Tool.refuse(command, OF_EXPORTS, "on a recording");
     Tool.require(
         (summary.unit() == Summary.Unit.ITEMS) == typed.test("--max-wait"),
         "--max-wait is needed for the recording of a queue, and for no other");

@@ -8,7 +8,6 @@ import io.productify.optimizer.tools.output.Json;
 import io.productify.optimizer.view.decisions.DecisionQuery;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
 import java.time.Clock;
-import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +93,7 @@ public final class Decisions extends Tool {
   /** Prints the decisions found; returns 1 if the log cannot be read. */
   @Override
   public Integer call() {
-    ZoneId shown = checked(this::zone);
+    ZoneId shown = checked(() -> TypedTime.zone("--zone", zone));
     DecisionQuery query = checked(() -> query(new TypedTime(clock.instant(), shown)));
     try {
       if (url != null) {
@@ -108,15 +107,6 @@ public final class Decisions extends Tool {
       return 0;
     } catch (LogUnavailableException e) {
       return failed(e.getMessage());
-    }
-  }
-
-  private ZoneId zone() {
-    try {
-      return ZoneId.of(zone.strip());
-    } catch (DateTimeException e) {
-      throw new IllegalArgumentException(
-          "--zone must be a time zone such as UTC or Europe/Berlin, was " + zone, e);
     }
   }
 

@@ -1,7 +1,5 @@
 package io.productify.optimizer.tools.decisions;
 
-import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
-import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.recording.Recording;
 import io.productify.optimizer.adapters.recording.RecordingWriter;
@@ -10,12 +8,12 @@ import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.options.ApplicationOptions;
+import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.tools.options.TypedTime;
 import io.productify.optimizer.view.decisions.DecisionQuery;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
 import io.productify.optimizer.wiring.EngineWiring;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
-import io.vertx.mutiny.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +46,6 @@ import picocli.CommandLine.Parameters;
       "Exit code: 0; 1 if the application is unknown or the database cannot be read, 2 if an option is wrong."
     })
 public final class RecordDecisions extends Tool {
-  private static final int QUERIES_PER_SECOND = 10;
 
   @Parameters(
       paramLabel = "APP",
@@ -162,22 +159,21 @@ public final class RecordDecisions extends Tool {
   private byte[] fromTheStore(Instant until) {
     OptimizerConfig config = configuration();
     PrometheusSettings settings = checked(() -> ApplicationOptions.settings(config, prometheus));
-    Vertx vertx = Vertx.vertx();
-    try (PrometheusFleet fleet =
-        new PrometheusFleet(
-            QueryApi.Connector.http(vertx, () -> {}), settings, QUERIES_PER_SECOND)) {
-      RecordingWriter writer =
-          new RecordingWriter(
-              checked(store::log),
-              store.frames(),
-              config.onlyTestData() ? Optional.empty() : Optional.of(fleet),
-              EngineWiring::freshForBacktest);
-      List<DecisionSummary> found = writer.find(Optional.ofNullable(group), app, until);
-      requireOne(found.stream().map(each -> arguments(each.target().app(), each.target().group())));
-      return writer.write(found.get(0), until, anonymous).bytes();
-    } finally {
-      vertx.closeAndAwait();
-    }
+    return PrometheusReader.ofTheFleet(
+        settings,
+        PrometheusReader.QUERIES_PER_SECOND,
+        fleet -> {
+          RecordingWriter writer =
+              new RecordingWriter(
+                  checked(store::log),
+                  store.frames(),
+                  config.onlyTestData() ? Optional.empty() : Optional.of(fleet),
+                  EngineWiring::freshForBacktest);
+          List<DecisionSummary> found = writer.find(Optional.ofNullable(group), app, until);
+          requireOne(
+              found.stream().map(each -> arguments(each.target().app(), each.target().group())));
+          return writer.write(found.get(0), until, anonymous).bytes();
+        });
   }
 
   private static String arguments(String key, String group) {

@@ -29,7 +29,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 
 /** Command {@code decisions replay}: plans a recording, or one logged decision, again. */
@@ -88,7 +87,7 @@ final class ReplayDecision extends Tool {
   }
 
   private int ofRecording(Path file) {
-    refuse(List.of("--store", "--prometheus", "--set", "--query"), "a recording");
+    refuse(command(), List.of("--store", "--prometheus", "--set", "--query"), "on a recording");
     try {
       Recording recording = Recording.open(file);
       require(
@@ -106,17 +105,8 @@ final class ReplayDecision extends Tool {
     }
   }
 
-  private void refuse(List<String> options, String input) {
-    for (String option : options) {
-      if (command().getParseResult().hasMatchedOption(option)) {
-        throw new ParameterException(
-            command(), "%s has no effect on %s, so leave it out".formatted(option, input));
-      }
-    }
-  }
-
   private int ofDecision() {
-    refuse(List.of("--all"), "one decision");
+    refuse(command(), List.of("--all"), "on one decision");
     OptimizerConfig config = configuration();
     Replanner planner =
         checked(() -> new Replanner(config, ApplicationOptions.settings(config, url)));

@@ -190,15 +190,15 @@ public final class PrometheusReader {
   /** Returns what a task finds in the fleet. */
   public static <T> T ofTheFleet(
       PrometheusSettings settings, double queriesPerSecond, Function<FleetSource, T> task) {
-    return ask(
-        settings,
-        vertx -> {
-          try (PrometheusFleet fleet =
-              new PrometheusFleet(
-                  QueryApi.Connector.http(vertx, () -> {}), settings, queriesPerSecond)) {
-            return task.apply(fleet);
-          }
-        });
+    Vertx vertx = Vertx.vertx();
+    try (PrometheusFleet fleet =
+        new PrometheusFleet(QueryApi.Connector.http(vertx, () -> {}), settings, queriesPerSecond)) {
+      return task.apply(fleet);
+    } catch (MetricsUnavailableException e) {
+      throw withAddress(settings, e);
+    } finally {
+      vertx.closeAndAwait();
+    }
   }
 
   private static <T> T ofTheSource(
@@ -218,12 +218,17 @@ public final class PrometheusReader {
     Vertx vertx = Vertx.vertx();
     try {
       return question.apply(vertx);
-    } catch (IllegalArgumentException | MetricsUnavailableException e) {
-      throw new IllegalArgumentException(
-          "%s (asked at %s)".formatted(e.getMessage(), settings.endpoint().url()), e);
+    } catch (IllegalArgumentException e) {
+      throw withAddress(settings, e);
     } finally {
       vertx.closeAndAwait();
     }
+  }
+
+  private static IllegalArgumentException withAddress(
+      PrometheusSettings settings, RuntimeException failure) {
+    return new IllegalArgumentException(
+        "%s (asked at %s)".formatted(failure.getMessage(), settings.endpoint().url()), failure);
   }
 
   /** Returns the answers to one query after the other, each for a part of the grid. */

@@ -1,6 +1,5 @@
 package io.productify.optimizer.tools.options;
 
-import io.productify.optimizer.plan.request.WeekTime;
 import io.productify.optimizer.simulation.service.Trace;
 import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.traces.TraceFile;
@@ -72,10 +71,7 @@ public final class TraceReader {
     return new TraceOptions(
         seconds == null ? OptionalInt.empty() : OptionalInt.of(seconds),
         columns,
-        WeekTime.zone(zone)
-            .orElseThrow(() ->
-                new IllegalArgumentException(
-                    "--zone must be a time zone such as UTC or Europe/Berlin, was " + zone)),
+        TypedTime.zone("--zone", zone),
         choice(
             "--values",
             values,

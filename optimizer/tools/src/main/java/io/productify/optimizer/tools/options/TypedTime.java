@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.options;
 
 import io.productify.control.Durations;
+import io.productify.optimizer.plan.request.WeekTime;
 import io.productify.optimizer.view.decisions.DecisionQuery;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -22,6 +23,19 @@ public record TypedTime(Instant now, ZoneId zone) {
 
   private static final Duration AROUND = Duration.ofMinutes(2);
   private static final Duration MINUTE = Duration.ofMinutes(1);
+
+  /**
+   * Returns a time zone.
+   *
+   * @throws IllegalArgumentException if the text is none; the message names the option
+   */
+  public static ZoneId zone(String option, String typed) {
+    return WeekTime.zone(typed)
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "%s must be a time zone such as UTC or Europe/Berlin, was %s"
+                    .formatted(option, typed)));
+  }
 
   /**
    * Returns a minute with the two minutes before it and after it.

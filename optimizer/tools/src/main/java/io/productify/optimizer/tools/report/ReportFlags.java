@@ -8,7 +8,6 @@ import io.productify.optimizer.tools.options.TypedTime;
 import io.productify.optimizer.tools.report.survey.ReportOptions;
 import io.productify.optimizer.view.advice.Platform;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -116,7 +115,7 @@ final class ReportFlags {
     requireWithin("--service-level", serviceLevel, 50, 99.999);
     requireWithin("--min", min, 1, 10_000);
     requireWithin("--startup-delay", startupSeconds, 0, 1800);
-    ZoneId zone = zone(config.timezone().orElse("UTC").strip());
+    ZoneId zone = TypedTime.zone("optimizer.timezone", config.timezone().orElse("UTC"));
     return new ReportOptions(
         period(new TypedTime(now, zone)),
         new ReportOptions.Selection(given(namespaces), given(names), matches(), given(included)),
@@ -126,15 +125,6 @@ final class ReportFlags {
         price(),
         Platform.of("optimizer.platform", config.platform()),
         zone);
-  }
-
-  private static ZoneId zone(String name) {
-    try {
-      return ZoneId.of(name);
-    } catch (DateTimeException e) {
-      throw new IllegalArgumentException(
-          "optimizer.timezone must be a zone such as Europe/Berlin, was " + name, e);
-    }
   }
 
   private static List<String> given(@Nullable List<String> values) {
