@@ -26,6 +26,8 @@ public record Calibration(
     @Nullable Setting startupSeconds) {
 
   /**
+   * The load that CPU and workers allow a replica.
+   *
    * @param limit the resource that allows no higher rate, and its target
    */
   public record Estimate(double rate, String limit) {}
