@@ -24,6 +24,8 @@ public final class OnceLog {
   }
 
   /**
+   * Logs a warning, unless it was logged before.
+   *
    * @param occasion key of the warning; a warning with the same key is not logged again
    * @param message text, which is shortened to one line
    */

@@ -32,6 +32,10 @@ public record SampleSeries(Map<String, String> labels, double[] epochSeconds, do
     return labels.getOrDefault(name, "");
   }
 
+  public List<String> labels(List<String> names) {
+    return names.stream().map(this::label).toList();
+  }
+
   /** Returns it as a series of one of several joined queries. */
   public SampleSeries answering(String query) {
     return with(PromQl.SERIES, query);

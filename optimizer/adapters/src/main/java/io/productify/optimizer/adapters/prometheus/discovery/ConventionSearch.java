@@ -203,7 +203,7 @@ public record ConventionSearch(SourceQueries load, List<SourceSeries> candidates
           series.get(i).stream()
               .filter(
                   one -> candidates.get(i).nameLabel().equals(label) || one.label(label).isEmpty())
-              .map(one -> ScrapeTargets.TARGET_LABELS.stream().map(one::label).toList())
+              .map(one -> one.labels(ScrapeTargets.TARGET_LABELS))
               .toList();
       if ((i == first
               || addUp(
@@ -217,9 +217,7 @@ public record ConventionSearch(SourceQueries load, List<SourceSeries> candidates
   }
 
   private static Set<List<String>> ways(List<SampleSeries> series) {
-    return series.stream()
-        .map(one -> WAY.stream().map(one::label).toList())
-        .collect(Collectors.toSet());
+    return series.stream().map(one -> one.labels(WAY)).collect(Collectors.toSet());
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.discovery;
 
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
-import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.promql.RateSpans;
 import io.productify.optimizer.adapters.prometheus.queries.Load;
@@ -147,13 +146,7 @@ public final class EndedProxies {
   }
 
   private static String reporting(Selector counter, String expression) {
-    return "count %s %s"
-        .formatted(
-            PromQl.by(PromQl.REPORTER_LABELS),
-            PromQl.eitherForm(
-                counter,
-                Dialect.NEWEST,
-                series -> expression.replace("%s", PromQl.selector(series))));
+    return PromQl.countBy(PromQl.REPORTER_LABELS, counter, expression::formatted);
   }
 
   private int[] ended(String app, TimeGrid grid) {

@@ -3,7 +3,6 @@ package io.productify.optimizer.adapters.prometheus.discovery;
 import io.productify.control.NearestName;
 import io.productify.optimizer.adapters.prometheus.client.BackgroundClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
-import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.promql.ScrapeTargets;
 import io.productify.optimizer.adapters.prometheus.queries.DefaultSeriesQueries;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -128,10 +128,7 @@ public final class MissingLoads {
   }
 
   private static String ofTargets(Selector counter) {
-    return "count %s %s"
-        .formatted(
-            PromQl.by(ScrapeTargets.TARGET_LABELS),
-            PromQl.eitherForm(counter, Dialect.NEWEST, PromQl::selector));
+    return PromQl.countBy(ScrapeTargets.TARGET_LABELS, counter, UnaryOperator.identity());
   }
 
   /** Only names within the application's namespace and matchers are proposed. */
@@ -143,15 +140,10 @@ public final class MissingLoads {
     List<SourceSeries> candidates = ConventionSearch.of(source).candidates();
     Map<String, String> named = new LinkedHashMap<>();
     for (SourceSeries each : candidates) {
+      Selector ofAnyName = each.presence().without(each.matchers().subList(0, 1));
       named.put(
           NAMES + named.size(),
-          "count %s %s"
-              .formatted(
-                  PromQl.by(List.of(each.nameLabel())),
-                  PromQl.eitherForm(
-                      each.presence().without(each.matchers().subList(0, 1)),
-                      Dialect.NEWEST,
-                      PromQl::selector)));
+          PromQl.countBy(List.of(each.nameLabel()), ofAnyName, UnaryOperator.identity()));
     }
     String typed = source.target().identity().loadOrDefault().name();
     return client

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -115,6 +116,15 @@ public final class PromQl {
             nativeHistogram(counter).filter(any -> dialect.nativeHistograms()).stream())
         .map(expression)
         .collect(Collectors.joining(OR, "(", ")"));
+  }
+
+  /** Counts the series of an expression of a counter, in either form, by some labels. */
+  public static String countBy(
+      List<String> labels, Selector counter, UnaryOperator<String> expression) {
+    return "count %s %s"
+        .formatted(
+            by(labels),
+            eitherForm(counter, Dialect.NEWEST, each -> expression.apply(selector(each))));
   }
 
   /** Returns the newest sample within some seconds that end some seconds ago. */

@@ -77,6 +77,6 @@ public record Members(
   }
 
   private List<String> nameOf(SampleSeries series) {
-    return grouping.labels().stream().map(series::label).toList();
+    return series.labels(grouping.labels());
   }
 }

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -71,17 +72,7 @@ public record ReplicaQueries(CpuSeries series, RateSpans spans) {
   public Map<String, Map<String, Replica.Size>> sizesOf(PrometheusAnswer answer) {
     Map<String, Map<String, Replica.Size>> sizes = new HashMap<>();
     byReplica(answer)
-        .forEach((name, own) ->
-            sizes.put(
-                name,
-                own.stream()
-                    .collect(
-                        Collectors.collectingAndThen(
-                            Collectors.groupingBy(
-                                this::container,
-                                Collectors.collectingAndThen(
-                                    Collectors.toList(), all -> size(answer.with(all)))),
-                            Map::copyOf))));
+        .forEach((name, own) -> sizes.put(name, byContainer(own, all -> size(answer.with(all)))));
     return sizes;
   }
 
@@ -109,15 +100,19 @@ public record ReplicaQueries(CpuSeries series, RateSpans spans) {
                       .toList(),
                   highest(own.series(READY), grid),
                   highest(own.series(DELETED), grid),
-                  own.series(RESTARTS).stream()
-                      .collect(
-                          Collectors.groupingBy(
-                              this::container,
-                              Collectors.collectingAndThen(
-                                  Collectors.toList(), copies -> highest(copies, grid)))),
+                  byContainer(own.series(RESTARTS), copies -> highest(copies, grid)),
                   sizes.getOrDefault(name, Map.of())));
         });
     return replicas;
+  }
+
+  private <V> Map<String, V> byContainer(
+      List<SampleSeries> all, Function<List<SampleSeries>, V> value) {
+    return Map.copyOf(
+        all.stream()
+            .collect(
+                Collectors.groupingBy(
+                    this::container, Collectors.collectingAndThen(Collectors.toList(), value))));
   }
 
   private String container(SampleSeries one) {

@@ -78,8 +78,7 @@ public record SlowShareQueries(SourceQueries load, String prefix, double latency
     for (SampleSeries bucket : answer.series(prefix + BUCKETS)) {
       TreeMap<Double, Double> within =
           histograms.computeIfAbsent(
-              PromQl.REPORTER_LABELS.stream().map(bucket::label).toList(),
-              reporter -> new TreeMap<>());
+              bucket.labels(PromQl.REPORTER_LABELS), reporter -> new TreeMap<>());
       // Two spellings of a bound, such as 1 and 1.0, are in different series.
       bound(bucket)
           .ifPresent(bound ->

@@ -76,6 +76,8 @@ final class Batches<Q, R> {
     record Failed<R>(Throwable cause, boolean ofBatch) implements Read<R> {}
 
     /**
+     * Returns the end of a read that has failed.
+     *
      * @param answering whether the store has answered other queries meanwhile
      */
     static <R> Read<R> of(Throwable failure, boolean answering) {

@@ -46,7 +46,7 @@ public final class HistoryReader {
   private final Rhythms rhythms;
   private final OnceLog log = new OnceLog(HistoryReader.class);
 
-  public HistoryReader(BackgroundClient background, Rhythms rhythms) {
+  HistoryReader(BackgroundClient background, Rhythms rhythms) {
     this.background = background;
     this.rhythms = rhythms;
   }

@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.read;
 
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.queries.QueueExpressions;
 import io.productify.optimizer.load.MetricsUnavailableException;
@@ -30,8 +31,8 @@ final class QueueColumns {
   private final QueueSamples samples;
   private final TimeGrid grid;
   private final QueueOwnership ownership;
-  private final List<QueueSamples.Column> gauges;
-  private final List<QueueSamples.Column> counters;
+  private final List<SampleSeries> gauges;
+  private final List<SampleSeries> counters;
 
   /** The points that have all gauges of the minutes before. */
   private final BitSet whole;
@@ -49,7 +50,7 @@ final class QueueColumns {
 
   private BitSet wholePoints() {
     int[] present = new int[grid.length()];
-    for (QueueSamples.Column gauge : gauges) {
+    for (SampleSeries gauge : gauges) {
       Arrays.setAll(
           present, point -> present[point] + (Double.isNaN(gauge.values()[point]) ? 0 : 1));
     }
@@ -128,11 +129,11 @@ final class QueueColumns {
         grid, partitions, broker, consumers(), doubt(partitions), remarks(), unreadEpochSecond);
   }
 
-  private boolean isPresent(QueueSamples.Column series) {
+  private boolean isPresent(SampleSeries series) {
     return QueueOwnership.hasSampleWithin(series, 2);
   }
 
-  private double newest(QueueSamples.Column gauge) {
+  private double newest(SampleSeries gauge) {
     return whole.isEmpty() ? Double.NaN : gauge.values()[whole.length() - 1];
   }
 
@@ -171,12 +172,11 @@ final class QueueColumns {
             grid.missing()));
   }
 
-  private static Map<Map<String, String>, double[]> byPart(List<QueueSamples.Column> series) {
-    return series.stream()
-        .collect(Collectors.toMap(QueueColumns::part, QueueSamples.Column::values));
+  private static Map<Map<String, String>, double[]> byPart(List<SampleSeries> series) {
+    return series.stream().collect(Collectors.toMap(QueueColumns::part, SampleSeries::values));
   }
 
-  private static Map<String, String> part(QueueSamples.Column series) {
+  private static Map<String, String> part(SampleSeries series) {
     Map<String, String> labels = new HashMap<>(series.labels());
     labels.remove(PromQl.SERIES);
     return labels;
@@ -184,7 +184,7 @@ final class QueueColumns {
 
   /** An offset has passed the unacknowledged items, which are not done. */
   private QueueReading.Partition ofOffset(
-      QueueSamples.Column gauge,
+      SampleSeries gauge,
       Map<Map<String, String>, double[]> offsets,
       Map<Map<String, String>, double[]> allHeld,
       BitSet points) {
@@ -297,8 +297,8 @@ final class QueueColumns {
         .toList();
   }
 
-  private static List<double[]> values(List<QueueSamples.Column> series) {
-    return series.stream().map(QueueSamples.Column::values).toList();
+  private static List<double[]> values(List<SampleSeries> series) {
+    return series.stream().map(SampleSeries::values).toList();
   }
 
   /** Adds up those that have a sample. */

@@ -26,8 +26,7 @@ record QueueCounters(double[] increases, double[] first, BitSet fell) {
    * Adds up counters, of which several scrapes may bring a copy each. One that falls below half has
    * begun again at 0; a smaller fall is that of a sum which has lost a series.
    */
-  static QueueCounters of(
-      List<QueueSamples.Column> counters, List<String> copyLabels, TimeGrid grid) {
+  static QueueCounters of(List<SampleSeries> counters, List<String> copyLabels, TimeGrid grid) {
     QueueCounters sum = none(grid);
     withoutCopies(counters, copyLabels)
         .forEach(values ->
@@ -48,10 +47,9 @@ record QueueCounters(double[] increases, double[] first, BitSet fell) {
   }
 
   /** Returns each counter once, with the highest of its copies. */
-  static Collection<double[]> withoutCopies(
-      List<QueueSamples.Column> counters, List<String> copyLabels) {
+  static Collection<double[]> withoutCopies(List<SampleSeries> counters, List<String> copyLabels) {
     Map<Map<String, String>, double[]> once = new LinkedHashMap<>();
-    for (QueueSamples.Column counter : counters) {
+    for (SampleSeries counter : counters) {
       Map<String, String> labels = new HashMap<>(counter.labels());
       copyLabels.forEach(labels::remove);
       once.merge(

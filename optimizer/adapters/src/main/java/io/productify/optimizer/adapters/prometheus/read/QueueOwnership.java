@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.read;
 
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.NomadSeries;
 import io.productify.optimizer.adapters.prometheus.queries.QueueExpressions;
 import io.productify.optimizer.load.source.LabelMatcher;
@@ -21,8 +22,8 @@ import java.util.stream.Stream;
 record QueueOwnership(QueueExpressions queries, QueueSamples samples) {
 
   /** Returns the counters of finished items. */
-  List<QueueSamples.Column> done() {
-    List<QueueSamples.Column> own = samples.of(QueueExpressions.DONE);
+  List<SampleSeries> done() {
+    List<SampleSeries> own = samples.of(QueueExpressions.DONE);
     return queries
         .queue()
         .misfiling()
@@ -34,8 +35,7 @@ record QueueOwnership(QueueExpressions queries, QueueSamples samples) {
    * A kind of item that is sent to the default queue belongs there. Another one belongs to the
    * queues that it is sent to; if that is not counted, to those of its worker and to the default.
    */
-  private Stream<QueueSamples.Column> misfiled(
-      QueueSeries.Misfiling misfiling, List<QueueSamples.Column> own) {
+  private Stream<SampleSeries> misfiled(QueueSeries.Misfiling misfiling, List<SampleSeries> own) {
     Predicate<String> isOwn = queries.series().matchers().get(0).predicate();
     List<String> kind = List.of(misfiling.kindLabel(), "cluster", NomadSeries.NAMESPACE);
     Map<List<String>, Set<String>> sentTo =
@@ -59,7 +59,7 @@ record QueueOwnership(QueueExpressions queries, QueueSamples samples) {
         });
   }
 
-  List<QueueSamples.Column> arrivals() {
+  List<SampleSeries> arrivals() {
     Predicate<String> isOwn = queries.series().matchers().get(0).predicate();
     return Stream.concat(
             samples.of(QueueExpressions.ARRIVALS).stream(),
@@ -69,20 +69,20 @@ record QueueOwnership(QueueExpressions queries, QueueSamples samples) {
   }
 
   /** Returns the items in progress of the workers that have some counters. */
-  List<QueueSamples.Column> active(List<QueueSamples.Column> done) {
+  List<SampleSeries> active(List<SampleSeries> done) {
     Set<List<String>> workers = workers(done);
     return samples.of(QueueExpressions.ACTIVE).stream()
         .filter(gauge -> workers.contains(gauge.labels(queries.worker())))
         .toList();
   }
 
-  private Set<List<String>> workers(List<QueueSamples.Column> counters) {
+  private Set<List<String>> workers(List<SampleSeries> counters) {
     return counters.stream().map(one -> one.labels(queries.worker())).collect(Collectors.toSet());
   }
 
   /** A batch has also read the namespaces of its other members. */
-  private Stream<QueueSamples.Column> inScope(String query) {
-    Stream<QueueSamples.Column> all = samples.of(query).stream();
+  private Stream<SampleSeries> inScope(String query) {
+    Stream<SampleSeries> all = samples.of(query).stream();
     Optional<String> namespace = queries.series().convention().naming().namespaceLabel();
     for (LabelMatcher matcher : queries.series().matchers()) {
       if (namespace.equals(Optional.of(matcher.label()))) {
@@ -94,7 +94,7 @@ record QueueOwnership(QueueExpressions queries, QueueSamples samples) {
   }
 
   /** Tells whether a target that has lately had one of some counters cannot be scraped. */
-  boolean isUnscraped(List<QueueSamples.Column> counters) {
+  boolean isUnscraped(List<SampleSeries> counters) {
     List<String> target = List.of("instance", "job");
     int memory = Math.max(1, QueueCounters.MEMORY_SECONDS / samples.grid().stepSeconds());
     Set<List<String>> down =
@@ -106,7 +106,7 @@ record QueueOwnership(QueueExpressions queries, QueueSamples samples) {
         .anyMatch(one -> down.contains(one.labels(target)) && hasSampleWithin(one, memory));
   }
 
-  static boolean hasSampleWithin(QueueSamples.Column series, int points) {
+  static boolean hasSampleWithin(SampleSeries series, int points) {
     double[] values = series.values();
     return Arrays.stream(values, Math.max(0, values.length - points), values.length)
         .anyMatch(Double::isFinite);

@@ -1,6 +1,7 @@
 package io.productify.optimizer.adapters.prometheus.read;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.ArrayList;
@@ -23,18 +24,6 @@ import java.util.stream.IntStream;
 record QueueSamples(
     TimeGrid grid, Map<Map<String, String>, double[]> series, BitSet read, Optional<String> doubt) {
 
-  /** One series on the grid. */
-  record Column(Map<String, String> labels, double[] values) {
-
-    String label(String name) {
-      return labels.getOrDefault(name, "");
-    }
-
-    List<String> labels(List<String> names) {
-      return names.stream().map(this::label).toList();
-    }
-  }
-
   static QueueSamples of(TimeGrid grid, PrometheusAnswer answer) {
     Map<Map<String, String>, double[]> series = new LinkedHashMap<>();
     answer.series().forEach(one -> series.put(one.labels(), one.onto(grid)));
@@ -47,12 +36,15 @@ record QueueSamples(
     return new QueueSamples(grid, Map.of(), new BitSet(), Optional.empty());
   }
 
-  /** Returns the series that answer one of the joined queries. */
-  List<Column> of(String query) {
-    List<Column> found = new ArrayList<>();
+  /**
+   * Returns the series that answer one of the joined queries, with a value for each point and no
+   * times.
+   */
+  List<SampleSeries> of(String query) {
+    List<SampleSeries> found = new ArrayList<>();
     series.forEach((labels, values) -> {
       if (query.equals(labels.get(PromQl.SERIES))) {
-        found.add(new Column(labels, values));
+        found.add(new SampleSeries(labels, new double[0], values));
       }
     });
     return found;

@@ -273,7 +273,7 @@ public record SampledLoad(
     Map<List<String>, List<SampleSeries>> targets = new LinkedHashMap<>();
     for (SampleSeries one : columns(series, function, grid)) {
       targets
-          .computeIfAbsent(values(one, ScrapeTargets.TARGET_LABELS), any -> new ArrayList<>())
+          .computeIfAbsent(one.labels(ScrapeTargets.TARGET_LABELS), any -> new ArrayList<>())
           .add(one);
     }
     return targets.values().stream()
@@ -297,13 +297,8 @@ public record SampledLoad(
       List<String> labels, List<SampleSeries> columns, DoubleBinaryOperator merge) {
     Map<List<String>, double[]> groups = new LinkedHashMap<>();
     columns.forEach(one ->
-        groups.merge(
-            values(one, labels), one.values(), (a, b) -> SampleSeries.merged(a, b, merge)));
+        groups.merge(one.labels(labels), one.values(), (a, b) -> SampleSeries.merged(a, b, merge)));
     return groups;
-  }
-
-  private static List<String> values(SampleSeries one, List<String> labels) {
-    return labels.stream().map(one::label).toList();
   }
 
   private static double mean(Collection<double[]> columns, int point) {
