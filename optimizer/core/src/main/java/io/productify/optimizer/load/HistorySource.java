@@ -14,13 +14,6 @@ public interface HistorySource {
    */
   CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid);
 
-  /**
-   * Reads like {@link #history}, but without checks that make sense only for a grid that ends now.
-   */
-  default CompletionStage<MetricsWindow> rates(ScalingTarget target, TimeGrid grid) {
-    return history(target, grid);
-  }
-
   /** Returns an executor that runs a task when a first plan must go on without its history. */
   default Executor patience() {
     return RefreshingCache.ENDLESS_PATIENCE;

@@ -168,7 +168,7 @@ public final class TreeCache {
       int at = first;
       parts =
           parts
-              .thenCompose(done -> source.rates(order.target(), part))
+              .thenCompose(done -> source.history(order.target(), part))
               .thenAccept(read ->
                   read.column(Series.REQUEST_RATE)
                       .ifPresent(column -> System.arraycopy(column, 0, rates, at, part.length())));
