@@ -68,7 +68,16 @@ class ArchitectureTest {
 
   /** The parts of the Prometheus adapter, and then its entry points, in the same order. */
   private static final List<String> PROMETHEUS_PARTS =
-      List.of(".promql", ".client", ".settings", ".queries", ".discovery", ".samples", ".signals", ".read", "");
+      List.of(
+          ".promql",
+          ".client",
+          ".settings",
+          ".queries",
+          ".discovery",
+          ".samples",
+          ".signals",
+          ".read",
+          "");
 
   private static final String[] CORE = packages(LAYERS.subList(0, LAYERS.indexOf("adapters")));
 
@@ -212,7 +221,8 @@ class ArchitectureTest {
           .that()
           .resideInAPackage(parts.get(i))
           .should()
-          .dependOnClassesThat(resideInAPackage(PROMETHEUS + "..").and(resideOutsideOfPackages(allowed)))
+          .dependOnClassesThat(
+              resideInAPackage(PROMETHEUS + "..").and(resideOutsideOfPackages(allowed)))
           .check(classes);
     }
   }
@@ -226,7 +236,9 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat(
               resideInAPackage(PROMETHEUS + "..")
-                  .and(resideOutsideOfPackages(PROMETHEUS, PROMETHEUS + ".client", PROMETHEUS + ".settings")));
+                  .and(
+                      resideOutsideOfPackages(
+                          PROMETHEUS, PROMETHEUS + ".client", PROMETHEUS + ".settings")));
 
   /** A command may use what all share, but no other command. */
   @ArchTest

@@ -1,8 +1,8 @@
 package io.productify.optimizer.app;
 
-import io.productify.optimizer.adapters.prometheus.client.Endpoint;
 import io.productify.optimizer.adapters.prometheus.PrometheusLoads;
 import io.productify.optimizer.adapters.prometheus.PrometheusPodLoads;
+import io.productify.optimizer.adapters.prometheus.client.Endpoint;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.load.fleet.PodLoads;
 import io.productify.optimizer.load.source.FoundLoad;

@@ -1,15 +1,15 @@
 package io.productify.optimizer.adapters.prometheus;
 
-import io.productify.optimizer.adapters.prometheus.client.Access;
-import io.productify.optimizer.adapters.prometheus.client.Endpoint;
-import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
-import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
-import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.productify.optimizer.adapters.prometheus.client.Access;
+import io.productify.optimizer.adapters.prometheus.client.Endpoint;
+import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
+import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
+import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
