@@ -1,11 +1,11 @@
 package io.productify.optimizer.tools;
 
 import io.productify.optimizer.tools.backtest.Backtest;
-import io.productify.optimizer.tools.calibrate.Calibrate;
 import io.productify.optimizer.tools.decisions.Decisions;
 import io.productify.optimizer.tools.decisions.RecordDecisions;
 import io.productify.optimizer.tools.doctor.Doctor;
 import io.productify.optimizer.tools.exporter.DemoExporter;
+import io.productify.optimizer.tools.report.Calibrate;
 import io.productify.optimizer.tools.report.Report;
 import io.productify.optimizer.tools.selectorder.SelectOrder;
 import io.productify.optimizer.wiring.EngineWiring;

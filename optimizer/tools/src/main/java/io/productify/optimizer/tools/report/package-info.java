@@ -1,4 +1,4 @@
-/** The command {@code report}. */
+/** The commands {@code report} and {@code calibrate}. */
 @NullMarked
 package io.productify.optimizer.tools.report;
 

@@ -1,4 +1,4 @@
-package io.productify.optimizer.tools.calibrate;
+package io.productify.optimizer.tools.report;
 
 import java.util.Locale;
 

@@ -1,9 +1,9 @@
-package io.productify.optimizer.tools.calibrate;
+package io.productify.optimizer.tools.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
-import io.productify.optimizer.tools.calibrate.CalibrationReport.WithinLatency;
+import io.productify.optimizer.tools.report.CalibrationReport.WithinLatency;
 import io.productify.optimizer.tools.report.survey.Calibration;
 import io.productify.optimizer.tools.report.survey.LoadUnit;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Setting;

@@ -1,4 +1,4 @@
-package io.productify.optimizer.tools.calibrate;
+package io.productify.optimizer.tools.report;
 
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
@@ -10,11 +10,11 @@ import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.plan.reason.LimitAdvice;
 import io.productify.optimizer.tools.Tool;
-import io.productify.optimizer.tools.calibrate.CalibrationReport.WithinLatency;
 import io.productify.optimizer.tools.options.PrometheusOptions;
 import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.tools.options.TypedDuration;
 import io.productify.optimizer.tools.output.Json;
+import io.productify.optimizer.tools.report.CalibrationReport.WithinLatency;
 import io.productify.optimizer.tools.report.survey.Calibration;
 import io.productify.optimizer.tools.report.survey.FleetSurvey;
 import io.productify.optimizer.tools.report.survey.ReportOptions;

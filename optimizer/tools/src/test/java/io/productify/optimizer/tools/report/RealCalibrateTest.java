@@ -1,4 +1,4 @@
-package io.productify.optimizer.tools.calibrate;
+package io.productify.optimizer.tools.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

@@ -1,5 +1,0 @@
-/** The command {@code calibrate}. */
-@NullMarked
-package io.productify.optimizer.tools.calibrate;
-
-import org.jspecify.annotations.NullMarked;
