@@ -126,7 +126,9 @@ public final class OptimizerOptions {
           "--optimizer",
           "the token is sent unencrypted to another machine: use https, or set --optimizer-allow-insecure");
     }
-    Executor threads = Executors.newCachedThreadPool(OptimizerOptions::daemon);
+    Executor threads =
+        Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("optimizer-client").factory());
     // A connection that cannot be opened leaves time for the retry.
     RenewedHttpClient http =
         new RenewedHttpClient(
@@ -135,12 +137,6 @@ public final class OptimizerOptions {
             threads,
             words -> log.warn("TLS", words));
     return OptimizerClient.at(address, token, new OptimizerConnection(http, timeouts()), threads);
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "optimizer-client");
-    thread.setDaemon(true);
-    return thread;
   }
 
   OptimizerConnection.Timeouts timeouts() {

@@ -156,9 +156,7 @@ public final class Main {
   }
 
   static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "work");
-    thread.setDaemon(true);
-    return thread;
+    return Thread.ofPlatform().daemon().name("work").unstarted(work);
   }
 
   // After SIGTERM, exit code 0 instead of the signal's tells the launcher not to restart.

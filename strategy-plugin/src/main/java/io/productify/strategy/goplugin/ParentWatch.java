@@ -21,17 +21,15 @@ public final class ParentWatch {
    * @param ancestors process ids of the parent, its parent and so on
    */
   public static void stopWithOneOf(List<Long> ancestors, PluginServer server) {
-    Thread thread =
-        new Thread(
-            () -> {
-              while (!isOneGone(ancestors)) {
-                LockSupport.parkNanos(INTERVAL.toNanos());
-              }
-              server.requestStop("the host is gone");
-            },
-            "parent-watch");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform()
+        .daemon()
+        .name("parent-watch")
+        .start(() -> {
+          while (!isOneGone(ancestors)) {
+            LockSupport.parkNanos(INTERVAL.toNanos());
+          }
+          server.requestStop("the host is gone");
+        });
   }
 
   // After the end of its parent a process gets a new one. If the system does not report a parent,

@@ -29,9 +29,7 @@ public final class Pulse {
 
   /** Starts to update {@code file} while {@code server} answers. */
   public static void start(PluginServer server, Path file) {
-    Thread thread = new Thread(new Pulse(server, file)::beatOn, "pulse");
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("pulse").start(new Pulse(server, file)::beatOn);
   }
 
   private void beatOn() {

@@ -61,7 +61,7 @@ public final class OptimizerLanes {
           IDLE_SECONDS,
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
-          OptimizerLanes::daemon);
+          Thread.ofPlatform().daemon().name("optimizer-lane").factory());
   private int underWay;
 
   /**
@@ -159,12 +159,6 @@ public final class OptimizerLanes {
               startRequests();
               entry.reply().complete(reply);
             });
-  }
-
-  private static Thread daemon(Runnable work) {
-    Thread thread = new Thread(work, "optimizer-lane");
-    thread.setDaemon(true);
-    return thread;
   }
 
   private record Entry(

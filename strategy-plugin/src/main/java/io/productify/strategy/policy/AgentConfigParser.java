@@ -90,14 +90,10 @@ public final class AgentConfigParser {
   }
 
   private static Optional<InetSocketAddress> metricsAddress(ConfigBlock block) {
-    Optional<String> text = block.text("metrics_addr");
-    Optional<InetSocketAddress> address = text.flatMap(AgentConfigParser::address);
-    if (text.isPresent() && address.isEmpty()) {
-      block.reject(
-          "metrics_addr",
-          "must be host:port, or :port for this machine only, with a port from 1 to 65535");
-    }
-    return address;
+    return block.parsed(
+        "metrics_addr",
+        "must be host:port, or :port for this machine only, with a port from 1 to 65535",
+        AgentConfigParser::address);
   }
 
   private static Optional<InetSocketAddress> address(String text) {

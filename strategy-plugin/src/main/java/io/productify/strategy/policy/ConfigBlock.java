@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -38,62 +39,62 @@ final class ConfigBlock {
         .filter(value -> !value.isEmpty() && !value.equals("<nil>"));
   }
 
-  /** Returns the value if it matches {@code pattern}; {@code rule} is the pattern in words. */
-  Optional<String> matching(String key, Pattern pattern, String rule) {
-    Optional<String> value = text(key);
-    if (value.isPresent() && !pattern.matcher(value.get()).matches()) {
+  /** Returns the parsed value; {@code rule} says which values the parser takes. */
+  <T> Optional<T> parsed(String key, String rule, Function<String, Optional<T>> parser) {
+    Optional<T> value = text(key).flatMap(parser);
+    if (value.isEmpty() && text(key).isPresent()) {
       reject(key, rule);
-      return Optional.empty();
     }
     return value;
+  }
+
+  /** Returns the value if it matches {@code pattern}; {@code rule} is the pattern in words. */
+  Optional<String> matching(String key, Pattern pattern, String rule) {
+    return parsed(key, rule, text -> Optional.of(text).filter(pattern.asMatchPredicate()));
   }
 
   /** Returns the value if it is one line of at most {@code longest} characters. */
   Optional<String> line(String key, int longest) {
-    Optional<String> value = text(key);
-    if (value.filter(v -> v.length() > longest || !PlainText.stripped(v).equals(v)).isPresent()) {
-      reject(key, "must be at most " + longest + " characters, without control characters");
-      return Optional.empty();
-    }
-    return value;
+    return parsed(
+        key,
+        "must be at most " + longest + " characters, without control characters",
+        text ->
+            Optional.of(text)
+                .filter(line -> line.length() <= longest && PlainText.stripped(line).equals(line)));
   }
 
   /** Returns the whole number if it lies in the range. */
   OptionalInt wholeNumber(String key, int least, int most) {
-    Optional<String> value = text(key);
-    if (value.isEmpty()) {
-      return OptionalInt.empty();
-    }
-    OptionalInt number = GoValue.wholeNumber(value.get());
-    if (number.isEmpty() || number.getAsInt() < least || number.getAsInt() > most) {
-      reject(key, "must be a whole number from " + least + " to " + most);
-      return OptionalInt.empty();
-    }
-    return number;
+    return parsed(
+            key,
+            "must be a whole number from " + least + " to " + most,
+            text -> within(text, least, most))
+        .stream()
+        .mapToInt(Integer::intValue)
+        .findAny();
   }
 
   /** Returns whole seconds in the range, given as a number or as a duration. */
   OptionalInt seconds(String key, int least, int most) {
-    Optional<String> value = text(key);
-    if (value.isEmpty()) {
-      return OptionalInt.empty();
-    }
-    OptionalInt seconds =
-        GoValue.wholeNumber(
-            GoValue.duration(value.get())
-                .map(length -> BigDecimal.valueOf(length.toMillis(), 3).toPlainString())
-                .orElse(value.get()));
-    if (seconds.isEmpty() || seconds.getAsInt() < least || seconds.getAsInt() > most) {
-      reject(
-          key,
-          "must be a whole number from "
-              + least
-              + " to "
-              + most
-              + " seconds, or such a duration as \"1m\"");
-      return OptionalInt.empty();
-    }
-    return seconds;
+    String rule =
+        "must be a whole number from %d to %d seconds, or such a duration as \"1m\""
+            .formatted(least, most);
+    return parsed(key, rule, text -> within(inSeconds(text), least, most)).stream()
+        .mapToInt(Integer::intValue)
+        .findAny();
+  }
+
+  private static String inSeconds(String text) {
+    return GoValue.duration(text)
+        .map(length -> BigDecimal.valueOf(length.toMillis(), 3).toPlainString())
+        .orElse(text);
+  }
+
+  private static Optional<Integer> within(String text, int least, int most) {
+    return GoValue.wholeNumber(text).stream()
+        .boxed()
+        .filter(n -> n >= least && n <= most)
+        .findAny();
   }
 
   /** Returns the one of two names of a key that is set. */
@@ -114,24 +115,13 @@ final class ConfigBlock {
 
   /** Returns the duration if it lies in the range. */
   Optional<Duration> duration(String key, Duration least, Duration most) {
-    Optional<String> value = text(key);
-    if (value.isEmpty()) {
-      return Optional.empty();
-    }
-    Optional<Duration> duration = GoValue.duration(value.get());
-    if (duration.isEmpty()
-        || duration.get().compareTo(least) < 0
-        || duration.get().compareTo(most) > 0) {
-      reject(
-          key,
-          "must be a duration with its unit, such as \"4.5s\", from "
-              + least.toMillis()
-              + "ms to "
-              + most.toSeconds()
-              + "s");
-      return Optional.empty();
-    }
-    return duration;
+    return parsed(
+        key,
+        "must be a duration with its unit, such as \"4.5s\", from %dms to %ds"
+            .formatted(least.toMillis(), most.toSeconds()),
+        text ->
+            GoValue.duration(text)
+                .filter(length -> length.compareTo(least) >= 0 && length.compareTo(most) <= 0));
   }
 
   /** Returns the value if it is true or false. */

@@ -30,8 +30,11 @@ public final class EngineApi implements Docker {
 
   private final URI host;
   private final Duration limit;
+
+  /** The timer must not keep a program alive that has failed. */
   private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(1, EngineApi::daemonThread);
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().daemon().name("docker-timer").factory());
 
   /** The engine's own newest version: an older one drops the fields that it does not know. */
   private volatile String version = "";
@@ -44,13 +47,6 @@ public final class EngineApi implements Docker {
     this.host = URI.create(host);
     this.limit = limit;
     timer.setRemoveOnCancelPolicy(true);
-  }
-
-  /** The timer must not keep a program alive that has failed. */
-  private static Thread daemonThread(Runnable work) {
-    Thread thread = new Thread(work, "docker-timer");
-    thread.setDaemon(true);
-    return thread;
   }
 
   @Override

@@ -36,7 +36,6 @@ final class ShadowThreads implements AutoCloseable {
   }
 
   // Some systems ignore the priority; nothing depends on it.
-  @SuppressWarnings("ThreadPriorityCheck")
   private static ThreadPoolExecutor executor(String engine) {
     return new ThreadPoolExecutor(
         1,
@@ -44,12 +43,11 @@ final class ShadowThreads implements AutoCloseable {
         0,
         TimeUnit.SECONDS,
         new ArrayBlockingQueue<>(QUEUE),
-        task -> {
-          Thread thread = new Thread(task, "shadow-" + engine);
-          thread.setDaemon(true);
-          thread.setPriority(Thread.MIN_PRIORITY);
-          return thread;
-        });
+        Thread.ofPlatform()
+            .daemon()
+            .name("shadow-" + engine)
+            .priority(Thread.MIN_PRIORITY)
+            .factory());
   }
 
   List<Shadows.Lane> lanes() {

@@ -32,7 +32,6 @@ public final class Demo extends Tool {
   static final String STAY = "--stay";
   static final String LLM = "--llm";
   static final String OUTAGE = "--outage";
-  private static final String NO_OUTAGE = "--no-outage";
 
   /** Keys of an installation on this machine that would change the console's address or the day. */
   private static final List<String> UNSET =
@@ -53,11 +52,6 @@ public final class Demo extends Tool {
   @Option(names = OUTAGE, description = "Let the shop's database fail for 40 minutes of the day.")
   private boolean outage;
 
-  @Option(
-      names = NO_OUTAGE,
-      description = "Play the day without that failure, which is the default.")
-  private boolean noOutage;
-
   @Option(names = LLM, description = "Play a day of LLM servers instead, beside a tuned KEDA.")
   private boolean llm;
 
@@ -68,20 +62,16 @@ public final class Demo extends Tool {
 
   @Override
   public Integer call() {
-    if (outage && noOutage) {
-      throw new ParameterException(command(), "give either --outage or --no-outage");
-    }
-    String ofTheShop = outage ? OUTAGE : NO_OUTAGE;
-    if (llm && (report || outage || noOutage)) {
+    if (llm && (report || outage)) {
       throw new ParameterException(
-          command(), "--llm plays another day, so leave out " + (report ? "--report" : ofTheShop));
+          command(), "--llm plays another day, so leave out " + (report ? "--report" : OUTAGE));
     }
     if (report) {
       if (stay) {
         throw new ParameterException(command(), "--report has no console, so leave out --stay");
       }
-      if (outage || noOutage) {
-        throw new ParameterException(command(), "--report plays no day, so leave out " + ofTheShop);
+      if (outage) {
+        throw new ParameterException(command(), "--report plays no day, so leave out " + OUTAGE);
       }
       return command()
           .getParent()

@@ -34,7 +34,6 @@ final class Terminal {
 
   /** The colour of a text. */
   enum Style {
-    PLAIN(""),
     DIM("\u001b[2m"),
     BOLD("\u001b[1m"),
     GOOD("\u001b[32m"),
@@ -49,7 +48,7 @@ final class Terminal {
   }
 
   String styled(Style style, String text) {
-    return colours && style != Style.PLAIN ? style.code + text + "\u001b[0m" : text;
+    return colours ? style.code + text + "\u001b[0m" : text;
   }
 
   void line(String text) {

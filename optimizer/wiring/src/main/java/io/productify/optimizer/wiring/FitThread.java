@@ -30,11 +30,7 @@ final class FitThread implements Executor {
             1,
             TimeUnit.MINUTES,
             new LinkedBlockingQueue<>(capacity),
-            task -> {
-              Thread daemon = new Thread(task, name);
-              daemon.setDaemon(true);
-              return daemon;
-            });
+            Thread.ofPlatform().daemon().name(name).factory());
   }
 
   @Override

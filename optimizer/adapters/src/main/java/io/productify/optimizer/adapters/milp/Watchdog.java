@@ -31,11 +31,7 @@ final class Watchdog {
   private final Scheduler scheduler;
   private final Set<CompletableFuture<?>> leftBehind = ConcurrentHashMap.newKeySet();
   private final ExecutorService threads =
-      Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "solver");
-        thread.setDaemon(true);
-        return thread;
-      });
+      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("solver").factory());
 
   Watchdog(Solver solver) {
     this(solver, SystemScheduler.DEFAULT);

@@ -46,12 +46,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
   private final Queue<Store> idle = new ConcurrentLinkedQueue<>();
   private final ExecutorService readers =
       Executors.newFixedThreadPool(
-          READERS,
-          task -> {
-            Thread thread = new Thread(task, "decision-log-reader");
-            thread.setDaemon(true);
-            return thread;
-          });
+          READERS, Thread.ofPlatform().daemon().name("decision-log-reader").factory());
   private volatile long askAgainNanos;
 
   /**

@@ -1,8 +1,6 @@
 package io.productify.optimizer.api.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.adapters.json.DecisionBody;
 import io.productify.optimizer.api.plan.AheadBody;
 import io.productify.optimizer.api.plan.AssistBody;
@@ -64,7 +62,6 @@ import org.jspecify.annotations.Nullable;
  *     queue or model servers
  * @param request the newest answered request, to repeat it with {@code dry_run=true}
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record ApplicationBody(
     String asOf,
     ApplicationSummary summary,
@@ -158,7 +155,6 @@ public record ApplicationBody(
    *
    * @param served share of the load that its replicas had the capacity for, percent
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record ResultBody(String name, double replicaHours, double served) {
 
     static ResultBody of(Comparison.Result result) {

@@ -1,8 +1,6 @@
 package io.productify.optimizer.api.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.adapters.json.IdentityBody;
 import io.productify.optimizer.adapters.json.Nullables;
 import io.productify.optimizer.adapters.json.ServiceLevelBody;
@@ -34,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * @param past load and replicas so far; null if no request was answered
  * @param ahead forecast and plan; null while there is no current answer
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record ApplicationSummary(
     String group,
     String app,
@@ -79,7 +76,6 @@ public record ApplicationSummary(
    * @param nextAt when that count serves; null without a plan
    * @param max highest allowed count; 0 means no limit
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record ReplicasBody(int now, int next, @Nullable String nextAt, int min, int max) {
 
     static ReplicasBody of(ServingState state, Instant now) {
@@ -105,7 +101,6 @@ public record ApplicationSummary(
    * @param load requests per second
    * @param requestsPerSecondPerReplica missing unless the capacity of a replica has changed
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record PastBody(
       String from,
       int stepSeconds,

@@ -1,8 +1,6 @@
 package io.productify.optimizer.api.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.view.serving.Condition;
 import io.productify.optimizer.view.serving.ServingState;
@@ -25,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  * @param applications this page, worst first
  * @param next value of {@code after} for the next page; missing on the last page
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record ApplicationsResponse(
     String asOf,
     TotalsBody totals,
@@ -49,7 +46,6 @@ public record ApplicationsResponse(
    * @param estimated number of applications in it whose served share is not measured
    * @param saved share of the replica-hours of fixed counts that was saved; null in the first hour
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record TotalsBody(
       int applications,
       Map<String, Integer> byStatus,

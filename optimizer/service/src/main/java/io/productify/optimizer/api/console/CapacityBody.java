@@ -1,8 +1,6 @@
 package io.productify.optimizer.api.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.api.plan.AheadBody;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.resource.Resource;
@@ -23,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * @param drop its last large fall; missing if there was none for a day
  * @param points what replicas have served in the last days, by rising rate
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record CapacityBody(
     double requestsPerSecond,
     @Schema(enumeration = {"typed", "measured", "guess", "lower_bound", "limit"}) String basis,
@@ -64,7 +61,6 @@ public record CapacityBody(
    * @param unloadedMs the mean response time without waiting
    * @param kneeMs the mean response time at the knee
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record EvidenceBody(
       String since,
       double provenRequestsPerSecond,
@@ -97,7 +93,6 @@ public record CapacityBody(
    *     counts by its part of the error budget
    * @param responseMs their mean response time; null if it is not known
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record PointBody(
       double requestsPerSecond, long requests, double badShare, @Nullable Double responseMs) {}
 

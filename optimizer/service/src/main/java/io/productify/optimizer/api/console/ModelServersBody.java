@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.console;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.api.plan.AheadBody;
 import io.productify.optimizer.view.serving.FirstTokens;
 import java.util.List;
@@ -9,7 +7,6 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The model servers of an application, in the last hours. */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record ModelServersBody(
     @Schema(description = "How busy their GPUs are, from 0 to 1.") double utilization,
     @Schema(description = "The utilization that they should not exceed.") double target,

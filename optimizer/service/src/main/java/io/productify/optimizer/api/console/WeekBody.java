@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.console;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.adapters.json.Nullables;
 import io.productify.optimizer.api.plan.AheadBody;
 import io.productify.optimizer.load.UsageHistory;
@@ -18,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param knownHours those whose load is known
  * @param good share of their requests that did not fail, percent; null if none are counted
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record WeekBody(
     String from,
     int stepSeconds,

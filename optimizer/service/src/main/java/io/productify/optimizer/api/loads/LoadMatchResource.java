@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.loads;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.load.fleet.Links;
 import io.productify.optimizer.load.fleet.WorkloadLoad;
@@ -71,7 +69,6 @@ public final class LoadMatchResource {
       @Valid @Nullable LinksBody links) {}
 
   /** The answer to {@code POST /loads/match}. */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record WorkloadLoadResponse(
       @Schema(description = "cpu if no load of requests belongs to the workload.") String load,
       @Schema(description = "Empty unless another load has the same name.") String loadMatchers,

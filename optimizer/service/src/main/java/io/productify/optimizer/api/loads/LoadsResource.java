@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.loads;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.view.advice.Platform;
@@ -44,7 +42,6 @@ public final class LoadsResource {
           String instruction) {}
 
   /** A load that Prometheus has. */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record FoundLoadBody(
       String load,
       @Schema(description = "Empty unless another load has the same name.") String loadMatchers,

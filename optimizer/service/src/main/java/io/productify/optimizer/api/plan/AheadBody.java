@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.plan;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.adapters.json.Nullables;
 import io.productify.optimizer.view.serving.PlanProjection;
 import java.time.Instant;
@@ -20,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param replicas replicas that serve in each step
  * @param served share of the load that they are expected to serve, percent; null without a load
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record AheadBody(
     String from,
     int stepSeconds,

@@ -1,8 +1,6 @@
 package io.productify.optimizer.api.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.adapters.json.Nullables;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
@@ -30,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param heldBy what decides the count, for the console
  * @param surplus the replicas that the plan has not needed, for the console
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 // A field that must not be null can be null until it is checked.
 @SuppressWarnings("MultipleNullnessAnnotations")
 public record AssistBody(
@@ -55,7 +52,6 @@ public record AssistBody(
    * @param advised the value that would free the replicas; missing if no safe one would
    * @param since when the setting first kept one, RFC 3339
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record SurplusBody(
       @NotNull(message = REQUIRED) @Size(max = 512, message = "must be at most 512 characters")
           @Nullable String setting,

@@ -1,12 +1,9 @@
 package io.productify.optimizer.api.plan;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.learn.queue.QueueState;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /** The queue that is the load of an application. All its rates are items per second. */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record BacklogBody(
     @Schema(description = "The items that are not done, without those of stuck partitions.")
         long backlog,

@@ -1,15 +1,12 @@
 package io.productify.optimizer.api.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.cpu.CpuFigures;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The CPU that is the load of an application. All its loads and capacities are in this unit. */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record CpuBody(
     @Schema(enumeration = {"cores", "GHz"}) String unit,
     @Schema(description = "The use of all replicas that serve.") double used,

@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.plan;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.api.guard.ApiException;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
@@ -58,7 +56,6 @@ public final class EventsResource {
    *     is the kind of the event
    * @param currentReplicas replicas that run; 0 if it is missing
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   // A field that must not be null can be null until it is checked.
   @SuppressWarnings("MultipleNullnessAnnotations")
   public record EventReport(

@@ -1,8 +1,6 @@
 package io.productify.optimizer.api.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.adapters.json.DecisionBody;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.pipeline.Decision;
@@ -49,7 +47,6 @@ import org.jspecify.annotations.Nullable;
  * @param plan the plan before and after the safety rules
  * @param stageMillis duration of each stage, milliseconds
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ExplanationBody(
     AskedEngine engine,
@@ -90,7 +87,6 @@ public record ExplanationBody(
    * @param served work that the plan serves in each step
    * @param backlog work that waits at the end of each step
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record QueueBody(
       double initialBacklog, double[] arrivals, double[] served, double[] backlog) {}
 
@@ -101,7 +97,6 @@ public record ExplanationBody(
    * @param costPerHour cost units
    * @param requestsPerSecond requests per second that it serves at the usual response time
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record ReplicaBody(double capacity, double costPerHour, double requestsPerSecond) {}
 
   /**
@@ -115,7 +110,6 @@ public record ExplanationBody(
    * @param relativeGap largest possible saving of a better plan as a share of the cost; 0 if the
    *     plan is optimal, null if unknown
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record PlanBody(
       int[] raw,
       @Schema(description = "Counts after the safety rules, one for each step.") int[] planned,

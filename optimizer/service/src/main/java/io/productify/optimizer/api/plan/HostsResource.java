@@ -1,8 +1,5 @@
 package io.productify.optimizer.api.plan;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.load.NodeUsageSource.NodeUsage;
 import io.productify.optimizer.load.NodeUsageSource.Use;
@@ -55,7 +52,6 @@ public final class HostsResource {
    *     the least number of nodes do not apply
    */
   @Schema(name = "ScaleInRequest")
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record Request(
       @Size(max = 256, message = RequestReader.LENGTH_256) @Nullable String pool,
       @Size(max = 256, message = RequestReader.LENGTH_256) @Nullable String node,
@@ -67,7 +63,6 @@ public final class HostsResource {
    * The memory and CPU of a node; unknown if a value is missing. If no node has a value for its
    * CPU, only the memory is judged.
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record NodeBody(
       @Nullable Double usedBytes,
       @Nullable Double totalBytes,
@@ -99,8 +94,7 @@ public final class HostsResource {
 
   /** The answer. */
   @Schema(name = "ScaleInAnswer")
-  public record Response(
-      @JsonProperty("approved") boolean approved, @JsonProperty("reason") String reason) {
+  public record Response(boolean approved, String reason) {
 
     static Response of(ScaleInCheck.Answer answer) {
       return new Response(answer.approved(), answer.reason());

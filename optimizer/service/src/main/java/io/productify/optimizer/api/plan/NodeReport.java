@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.plan;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.load.NodeSource.ClusterNode;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,7 +12,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param schedulable whether it may run a replica; false if it is missing
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record NodeReport(
     @Nullable Boolean schedulable,
     @Nullable String nodeClass,

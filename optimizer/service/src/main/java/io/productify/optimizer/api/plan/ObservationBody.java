@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.plan;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.plan.request.PlanRequest;
@@ -21,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * @param replicaHours of the count that the workload had
  * @param recommendedReplicaHours of the recommended count, over the same time
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 // A field that must not be null can be null until it is checked.
 @SuppressWarnings("MultipleNullnessAnnotations")
 public record ObservationBody(

@@ -2,8 +2,6 @@ package io.productify.optimizer.api.plan;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.api.guard.ApiException;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
@@ -45,7 +43,6 @@ import org.jspecify.annotations.Nullable;
  * The body of {@code POST /optimize} as sent. The annotations describe the fields; {@link
  * RequestReader} checks them, and {@link #toPlanRequest} checks the rest.
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 // A field that must not be null can be null until it is checked.
 @SuppressWarnings("MultipleNullnessAnnotations")
 public record OptimizeRequest(
@@ -173,7 +170,6 @@ public record OptimizeRequest(
    * @param namespace Nomad namespace
    * @param job Nomad job
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record Check(
       @NotNull(message = REQUIRED)
           @Size(min = 1, max = 256, message = "must be 1 to 256 characters")
@@ -214,7 +210,6 @@ public record OptimizeRequest(
   public record Sample(@Nullable String timestamp, @Nullable Double value) {}
 
   /** The size of one replica. One CPU counts as 1000 MHz. */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record AllocationBody(
       @NotNull(message = REQUIRED)
           @DecimalMin(value = "0.001", message = CPUS)

@@ -1,8 +1,6 @@
 package io.productify.optimizer.api.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.control.Floors;
 import io.productify.optimizer.adapters.json.Nullables;
 import io.productify.optimizer.adapters.json.ServiceLevelBody;
@@ -18,7 +16,6 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The answer to {@code POST /optimize}. The annotations describe its fields. */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record OptimizeResponse(
     @Schema(description = "The counts to serve, one for each step.") int[] desired,
     @Schema(description = "Length of a step in seconds.") int stepSeconds,
@@ -86,7 +83,6 @@ public record OptimizeResponse(
    * @param counts one for each step
    * @param withoutLoad whether the load could not be read, so that they apply to this plan too
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record FloorsBody(
       String start, int stepSeconds, List<Integer> counts, boolean withoutLoad) {
 
@@ -132,7 +128,6 @@ public record OptimizeResponse(
    * @param backlogCarryCost cost units
    * @param scaleEventCost cost units
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record CostBreakdown(
       double replicaCost,
       double expectedShortfall,

@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.plan;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
 import io.productify.optimizer.plan.engine.reactive.Block;
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param warmUpSeconds age below which a replica must give no signal
  * @param scaleDownBlockers what prevents a scale-down even if the CPU is idle
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record RulesBody(long warmUpSeconds, List<ScaleDownBlocker> scaleDownBlockers) {
 
   /**

@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.plan;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.load.Signal;
@@ -22,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * @param values by name; a name that is unknown, and a value that is null, negative or not finite,
  *     are ignored
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record SignalsBody(
     @Schema(format = "date-time") @Nullable String measuredAt,
     @Nullable Map<String, @Nullable Double> values) {

@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.serving;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.forecast.ensemble.FittedEnsemble;
 import io.productify.optimizer.forecast.fit.CachedFit;
 import io.productify.optimizer.forecast.sarimax.SarimaxFit;
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @param residualStandardDeviation standard deviation of the SARIMAX model's innovations
  * @param converged whether the parameter search converged
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record ModelBody(
     String group,
     String app,
@@ -56,7 +53,6 @@ public record ModelBody(
    * @param fittedAt time of the last point in the window
    * @param expiresAt time of the next fit at the latest
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record FitBody(double milliseconds, String fittedAt, String expiresAt, String reason) {
 
     static FitBody of(CachedFit fit) {
@@ -77,7 +73,6 @@ public record ModelBody(
    * @param explained share of the history's variance that the pattern explains, 0 to 1
    * @param coefficient strength of the pattern in the window, 0 to 1.2
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record SeasonBody(
       String scale, int dailyHarmonics, int weeklyHarmonics, double explained, double coefficient) {
 
@@ -98,7 +93,6 @@ public record ModelBody(
    * @param meanAbsoluteError mean absolute error for each horizon in steps, requests per second;
    *     null if there are too few values
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record MemberBody(
       String name, Map<String, Double> weight, Map<String, @Nullable Double> meanAbsoluteError) {}
 

@@ -2,8 +2,6 @@ package io.productify.optimizer.api.serving;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.forecast.fit.CachedFit;
 import io.productify.optimizer.plan.engine.Canary;
 import io.productify.optimizer.plan.engine.EngineRegistry;
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param next value of {@code after} for the next page; missing on the last page
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record ModelsResponse(
     List<EngineBody> engines,
     List<ModelBody> models,
@@ -30,7 +27,6 @@ public record ModelsResponse(
    * @param canaryPercent share of the applications that it plans for as the canary, percent
    * @param shadow whether it plans in the background, for comparison only
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record EngineBody(
       String name,
       @JsonProperty("default") boolean isDefault,

@@ -1,7 +1,5 @@
 package io.productify.optimizer.api.serving;
 
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.adapters.json.Nullables;
 import io.productify.optimizer.forecast.accuracy.ForecastQuality;
 import java.time.Instant;
@@ -17,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * @param bandAsked quantile that the forecast uses to reach this share
  * @param horizons accuracy one step ahead, four steps ahead, and at the end of the plan
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record QualityBody(double bandWanted, double bandAsked, List<HorizonBody> horizons) {
 
   /**
@@ -28,7 +25,6 @@ public record QualityBody(double bandWanted, double bandAsked, List<HorizonBody>
    * @param modelsSince start of the comparison
    * @param lastRefit last refit because of drift; null if there was none
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record DriftBody(
       @Schema(minimum = "0", maximum = "1") @Nullable Double score,
       int judged,
@@ -76,7 +72,6 @@ public record QualityBody(double bandWanted, double bandAsked, List<HorizonBody>
    * @param bias recent mean of forecast minus load; positive if forecasts are too high
    * @param coverage share of the last 500 steps with load below the upper quantile
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record HorizonBody(
       @Schema(enumeration = {"1", "4", "plan"}) String horizon,
       @Nullable Integer steps,

@@ -1,8 +1,6 @@
 package io.productify.optimizer.api.serving;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.adapters.json.IdentityBody;
 import io.productify.optimizer.adapters.json.ServiceLevelBody;
 import io.productify.optimizer.forecast.Forecast;
@@ -36,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  * @param series load series that were available last
  * @param unknown reason for each value that is null, by field
  */
-@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 public record ServingBody(
     String group,
     String app,
@@ -69,7 +66,6 @@ public record ServingBody(
    * @param desired counts to serve, one for each step
    * @param planned planned counts; they differ from {@code desired} in observe mode
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record PlanServed(
       String decisionId,
       String decidedAt,
@@ -126,7 +122,6 @@ public record ServingBody(
    * @param capacity demand units
    * @param requestsPerSecond requests per second at the response time of the newest answer
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record ReplicaServed(double capacity, double requestsPerSecond) {}
 
   /**
@@ -154,7 +149,6 @@ public record ServingBody(
    * @param present available series
    * @param absent missing series: their feature is not in use, or they are not scraped
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record SeriesBody(String asOf, List<String> present, List<String> absent) {
 
     static SeriesBody of(DecisionSummary decision, DecisionSummary.Load load) {
@@ -191,7 +185,6 @@ public record ServingBody(
    * @param desired counts, one for each step; null if there is no plan
    * @param reason reason for a missing plan; null if there is a plan
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record ShadowBody(
       String engine,
       String decisionId,

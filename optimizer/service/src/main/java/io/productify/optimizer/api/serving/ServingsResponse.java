@@ -1,8 +1,6 @@
 package io.productify.optimizer.api.serving;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import io.productify.optimizer.adapters.json.IdentityBody;
 import io.productify.optimizer.adapters.json.Nullables;
 import io.productify.optimizer.learn.headroom.SloStatus;
@@ -33,7 +31,6 @@ public record ServingsResponse(
    * @param decidedAt time of the newest answer
    * @param failedAt time of a failed request after the newest answer; null if there is none
    */
-  @JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
   public record ServedBody(
       String group,
       String app,

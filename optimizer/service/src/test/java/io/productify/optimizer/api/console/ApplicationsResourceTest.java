@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.productify.optimizer.api.guard.ApiException;
 import io.productify.optimizer.load.Allocation;
@@ -41,7 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ApplicationsResourceTest {
 
   private static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON =
+      new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
 
   private final ServingStates book =
       new ServingStates(5000, new ApplicationRegistry(5000, StateStore.NONE));

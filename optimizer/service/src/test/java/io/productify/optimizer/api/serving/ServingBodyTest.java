@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.MeasuredLoad;
@@ -43,6 +44,7 @@ class ServingBodyTest {
 
   private JsonNode body() {
     return new ObjectMapper()
+        .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
         .valueToTree(ServingBody.of(book.state("web", "shop").orElseThrow(), AT));
   }
 
@@ -130,6 +132,7 @@ class ServingBodyTest {
   /** Returns the entry of the shop in {@code GET /serving}. */
   private JsonNode inTheList() {
     return new ObjectMapper()
+        .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
         .valueToTree(ServingsResponse.ServedBody.of(book.state("web", "shop").orElseThrow()));
   }
 
