@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * Gives the certificates to the HTTP server, and again when their files change. Without certificate
  * files it does nothing.
  *
- * <p>The timer of the Quarkus registry ({@code quarkus.tls.reload-period}) is not used: it says
- * nothing about invalid files, and updates the server even if no file has changed.
+ * <p>The timer of the Quarkus registry ({@code quarkus.tls.reload-period}) is not used: it takes a
+ * new certificate beside the old key, after which every handshake fails.
  */
 @Singleton
 class TlsWiring implements KeyStoreProvider, TrustStoreProvider, HttpServerOptionsCustomizer {

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -19,6 +20,9 @@ public final class TextFile {
 
   /** The cause and remedy of a {@link CharacterCodingException}. */
   public static final String NOT_UNICODE = "it is not UTF-8: save it in that encoding";
+
+  /** That of spreadsheets on Windows, for a text that gives the detector too little. */
+  private static final Charset USUAL = Charset.forName("windows-1252");
 
   private TextFile() {}
 
@@ -37,8 +41,9 @@ public final class TextFile {
   /** Opens data that another program has exported, in any encoding, and with gzip or without. */
   public static BufferedReader open(Path file) throws IOException {
     try (InputStream probed = unpacked(file)) {
-      String charset =
-          Objects.requireNonNullElse(UniversalDetector.detectCharset(probed), "windows-1252");
+      String detected =
+          Objects.requireNonNullElse(UniversalDetector.detectCharset(probed), USUAL.name());
+      Charset charset = Charset.forName(detected, USUAL);
       return new BufferedReader(
           new InputStreamReader(new UnicodeBOMInputStream(unpacked(file)), charset));
     }
