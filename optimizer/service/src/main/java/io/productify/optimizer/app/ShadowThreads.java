@@ -36,6 +36,7 @@ final class ShadowThreads implements AutoCloseable {
   }
 
   // Some systems ignore the priority; nothing depends on it.
+  @SuppressWarnings("ThreadPriorityCheck")
   private static ThreadPoolExecutor executor(String engine) {
     return new ThreadPoolExecutor(
         1,

@@ -11,6 +11,7 @@ import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +25,7 @@ class PageTest {
           ScalingTarget.of("a", "b", ""),
           ScalingTarget.of("b", "a", ""));
 
-  private static Page page(String limit, String after) {
+  private static Page page(@Nullable String limit, @Nullable String after) {
     MultivaluedMap<String, String> given = new MultivaluedHashMap<>();
     given.putSingle("limit", limit);
     given.putSingle("after", after);
