@@ -51,7 +51,7 @@ final class SettingsFile {
     } catch (NoSuchFileException e) {
       throw new IllegalArgumentException(file + ": there is no such file", e);
     } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException(file + ": " + TextFile.NOT_UNICODE, e);
+      throw new IllegalArgumentException(file + ": " + TextFile.NOT_UNICODE);
     } catch (IOException e) {
       throw new IllegalArgumentException(file + ": cannot be read", e);
     } catch (IllegalArgumentException e) {

@@ -128,7 +128,7 @@ record ConfigFiles(Path directory) {
           ? Optional.of(TextFile.read(file))
           : Optional.empty();
     } catch (CharacterCodingException e) {
-      throw new IllegalArgumentException(name + ": " + TextFile.NOT_UNICODE, e);
+      throw new IllegalArgumentException(name + ": " + TextFile.NOT_UNICODE);
     } catch (IOException e) {
       throw new UncheckedIOException(file + " cannot be read", e);
     }
