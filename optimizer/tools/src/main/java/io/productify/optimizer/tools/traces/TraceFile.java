@@ -101,7 +101,8 @@ public final class TraceFile {
       }
       return new Resampler(samples(options), options).reading();
     } catch (Mistake e) {
-      throw bad(String.valueOf(e.getMessage()));
+      String mistake = String.valueOf(e.getMessage());
+      throw bad(mistake.contains("\uFFFD") ? mistake + "; " + TextFile.NOT_UNICODE : mistake);
     } catch (NoSuchFileException e) {
       throw bad("there is no such file");
     } catch (AccessDeniedException e) {
@@ -136,7 +137,7 @@ public final class TraceFile {
         throw new Mistake("is a workbook or a zip archive: save the sheet as CSV, or unpack it");
       }
       if (head.indexOf('\0') >= 0) {
-        throw new Mistake("is no text: export the load as CSV or JSON");
+        throw new Mistake("is no text: export the load as CSV or JSON, in UTF-8");
       }
       return head;
     }

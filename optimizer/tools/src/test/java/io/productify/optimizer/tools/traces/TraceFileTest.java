@@ -101,6 +101,19 @@ class TraceFileTest {
         .hasMessageStartingWith(file + ": " + message);
   }
 
+  /** The detector takes this text for Chinese, in which the space and two digits are one sign. */
+  @Test
+  void aWrongGuessOfTheEncodingNamesTheRemedy() throws IOException {
+    StringBuilder text = new StringBuilder("Zeit;Gr\u00f6\u00dfe\n");
+    for (int minute = 10; minute < 60; minute++) {
+      text.append("2026-01-05 00:%d:00;1\u00a0200,0\n".formatted(minute));
+    }
+    Path file =
+        Files.writeString(directory.resolve("trace.csv"), text, StandardCharsets.ISO_8859_1);
+    assertThatThrownBy(() -> new TraceFile(file).read(OptionalInt.empty()))
+        .hasMessageEndingWith("it is not UTF-8: save it in that encoding");
+  }
+
   @Test
   void whatIsNoTextFileIsRefused() throws IOException {
     Path missing = directory.resolve("missing.csv");
