@@ -25,7 +25,7 @@ class SettingsTest {
   @ParameterizedTest
   @CsvSource({
     "--scale-up-tolerance-percent=101, '--scale-up-tolerance-percent must be 0 to 100, was 101'",
-    "--scale-down-stabilization=-1s, '--scale-down-stabilization must be 0 to 86400, was -1'"
+    "--scale-down-stabilization=-1, '--scale-down-stabilization must be 0 to 86400, was -1'"
   })
   void aValueOutOfRangeStopsTheStart(String option, String message) {
     assertThatThrownBy(() -> parse(option).stabilization()).hasMessage(message);
