@@ -47,9 +47,9 @@ class ResponseTimeTest {
 
   @Test
   @Tag("nightly")
-  void aSlowDatabaseBuysNoReplicas() {
+  void aSlowDatabaseGetsOneScaleUpTest() {
     try (Stage stage = new Stage("slow-database", Map.of())) {
-      stage.cpu(3, 10);
+
       GroupId shop = stage.group("shop", 2);
       stage.exporter.load(shop, 150);
       AutoscalerAgent agent = stage.agent(stage.policy(shop).withoutGuard());
@@ -57,10 +57,8 @@ class ResponseTimeTest {
 
       int slow = agent.log().mark();
       stage.exporter.load(shop, 150, 1);
-      awaitReason(agent, shop, slow, "replicas use little of their processor");
-      assertThat(agent.evaluations(shop, slow))
-          .as("one step up from 2 would be 7")
-          .allMatch(line -> line.to() >= 2 && line.to() < 7);
+      awaitReason(agent, shop, slow, "more replicas did not help");
+      assertThat(agent.evaluations(shop, slow)).allMatch(line -> line.to() >= 2 && line.to() <= 4);
     }
   }
 

@@ -2,7 +2,6 @@ package io.productify.optimizer.load;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.OptionalDouble;
 import java.util.concurrent.CompletionStage;
 
 /** Port: reads the signals of an application. */
@@ -20,10 +19,5 @@ public interface SignalSource {
   default CompletionStage<SignalReading> readWarm(
       ScalingTarget target, Duration warmUp, Instant now) {
     return read(target, now);
-  }
-
-  /** Reads one signal; empty if it cannot be read soon, or only in part. */
-  default CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {
-    return read(target, now).thenApply(reading -> reading.whole(signal));
   }
 }

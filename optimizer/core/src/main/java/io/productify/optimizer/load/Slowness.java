@@ -18,5 +18,8 @@ public final class Slowness {
   /** Up to this share of the rate at the knee no request waits. */
   public static final double LIGHT_LOAD = 0.65;
 
+  /** A replica serves well at this share of a peak, even if that peak has filled it. */
+  public static final double SAFE_UTILIZATION = 0.8;
+
   private Slowness() {}
 }

@@ -113,11 +113,6 @@ public record Committer(Mode mode, DecisionListener listener, ApplicationRegistr
     return modeOf(decision.request()) == Mode.OBSERVE ? decision.observed() : decision;
   }
 
-  /** Returns the context from which the stages know whether their plan will be followed. */
-  PlanningContext inMode(PlanningContext context) {
-    return mode == Mode.OBSERVE ? context.asObserved() : context;
-  }
-
   private Mode modeOf(PlanRequest request) {
     return request.reported().observed() ? Mode.OBSERVE : mode;
   }

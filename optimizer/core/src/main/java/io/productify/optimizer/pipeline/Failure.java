@@ -4,6 +4,7 @@ import io.productify.optimizer.learn.objectives.Objectives.MissingHistogramExcep
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.plan.demand.InvalidCapacityException;
 import io.productify.optimizer.plan.engine.UnknownEngineException;
+import io.productify.optimizer.plan.request.OverloadedException;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

@@ -36,7 +36,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -88,17 +87,10 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
 
   private record LoadReading(CollectedLoad load, Measurements next) {}
 
-  /** Returns a context with the defaults that only the source of its load knows. */
-  PlanningContext withDefaultsOfTheLoad(PlanningContext context) {
-    return sources.windows().firstTokenSeconds(context.target()).stream()
-        .mapToObj(context::forFirstTokens)
-        .findAny()
-        .orElse(context);
-  }
-
   /** If the load cannot be read, the stage fails at once, without waiting for the other reads. */
   CompletionStage<CollectedMetrics> collectMetrics(
-      PlanningContext context, ApplicationState state) {
+      SettingsInForce settings, ApplicationState state) {
+    PlanningContext context = settings.context();
     DataQuality quality = state.lease().quality();
     if (!context.engine().needs().contains(Need.LOAD)) {
       return sources
@@ -106,15 +98,15 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
           .collect(context, state, Optional.empty())
           .thenApply(cluster ->
               new CollectedMetrics(
+                  context,
                   state,
                   Optional.empty(),
                   Optional.empty(),
                   cluster,
                   Optional.empty(),
-                  quality,
-                  OptionalInt.empty()));
+                  quality));
     }
-    LoadKind kind = LoadKind.of(context, sources.windows(), state.learned());
+    LoadKind kind = settings.kind();
     MetricsQuery query = sources.signals().withWarmUp(query(context, kind), context.request());
     CompletionStage<MetricsReading> window =
         sources.windows().read(query).thenApply(kind::withLoad);
@@ -130,13 +122,13 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
         .thenCompose(read ->
             signals.thenApply(cluster ->
                 new CollectedMetrics(
+                    context,
                     state,
                     Optional.of(read.load()),
                     Optional.of(read.next()),
                     cluster,
                     Optional.empty(),
-                    quality,
-                    kind.startupSeconds())))
+                    quality)))
         .exceptionallyCompose(failure ->
             failure.getCause() instanceof MetricsUnavailableException error
                     && context.engine().standIn().isPresent()
@@ -159,13 +151,13 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
     Optional<String> doubt =
         Optional.of("the load could not be read").filter(why -> !reported || promised);
     return new CollectedMetrics(
+        context,
         state,
         Optional.empty(),
         Optional.empty(),
         cluster,
         reported ? Optional.empty() : Optional.of(error),
-        DataQuality.ofInput(doubt).and(state.lease().quality()),
-        OptionalInt.empty());
+        DataQuality.ofInput(doubt).and(state.lease().quality()));
   }
 
   private static MetricsQuery query(PlanningContext context, LoadKind kind) {
@@ -203,10 +195,7 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
         sources.objectives().read(target, latency, learned, context.now());
     CompletionStage<ResourceReadings> resources = resources(kind, context, window);
     return window.thenCompose(read ->
-        kind.read(
-                read.reading(),
-                responseTimes(context, read),
-                further(context, state, read, resources))
+        kind.read(read.reading(), responseTimes(context, read), further(context, state, resources))
             .thenCombine(resources, Beside::new)
             .thenCompose(beside ->
                 past.thenCombine(objectives, (known, own) -> measured(read, beside, known, own))));
@@ -239,13 +228,11 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
   private LoadKind.Sources further(
       PlanningContext context,
       ApplicationState state,
-      Admitted read,
       CompletionStage<ResourceReadings> resources) {
     PlanningParameters parameters = context.parameters();
     return new LoadKind.Sources(
         sources.windows(),
         sources.objectives(),
-        () -> sources.signals().cpuPercent(context, read.reading().signals()),
         resources,
         state
             .learners()

@@ -2,7 +2,6 @@ package io.productify.optimizer.pipeline;
 
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.plan.engine.PlanProblem;
-import io.productify.optimizer.plan.request.Pause;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.Stage;
 import io.productify.optimizer.plan.safety.AssistGuard;
@@ -12,7 +11,6 @@ import io.productify.optimizer.plan.safety.PauseGuard;
 import io.productify.optimizer.plan.safety.SafePlan;
 import io.productify.optimizer.plan.safety.SafePlan.ServedSteps;
 import io.productify.optimizer.plan.safety.SafetyShell;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -22,8 +20,8 @@ public record PlanGuard(SafetyShell shell) {
   /** A safe plan, its problem, and the steps of it that are answered. */
   record Guarded(PlanProblem problem, ServedSteps served, SafePlan plan) {
 
-    Guarded during(Pause pause, int standing, Instant now) {
-      return new Guarded(problem, served, new PauseGuard(pause, standing, now).apply(plan));
+    Guarded within(PauseGuard pause) {
+      return new Guarded(problem, served, pause.apply(plan));
     }
   }
 

@@ -3,6 +3,7 @@ package io.productify.optimizer.pipeline;
 import io.productify.optimizer.load.NotReadYetException;
 import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.LateException;
+import io.productify.optimizer.plan.request.OverloadedException;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.StageTimer;

@@ -6,7 +6,6 @@ import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.learning.Lesson;
 import io.productify.optimizer.plan.limits.EffectiveLimits;
 import io.productify.optimizer.plan.limits.LimitsResolver;
-import io.productify.optimizer.plan.request.Pause;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningSettings;
 import io.productify.optimizer.plan.request.Stage;
@@ -41,30 +40,27 @@ public record PlanningPipeline(
    */
   public CompletionStage<Decision> plan(
       PlanningContext asked, UnaryOperator<ApplicationState> loaded) {
-    PlanningContext context =
-        collector.withDefaultsOfTheLoad(resolver.withPolicy(committer.inMode(asked)));
-    context.begin(Stage.METRICS);
+    PlanningContext configured = SettingsInForce.configured(asked, this);
+    configured.begin(Stage.METRICS);
     return committer
-        .load(context)
+        .load(configured)
         .thenApply(loaded)
-        .thenCompose(state -> collector.collectMetrics(context, state))
-        .whenComplete((metrics, failure) -> context.timer().enter(Stage.QUEUE))
-        .thenApplyAsync(
-            metrics -> decide(metrics.learned(context), metrics.state(), metrics), compute);
+        .thenCompose(state ->
+            collector.collectMetrics(
+                SettingsInForce.of(configured, state.learned(), collector.sources().windows()),
+                state))
+        .whenComplete((_, _) -> configured.timer().enter(Stage.QUEUE))
+        .thenApplyAsync(read -> decide(read.context(), read), compute);
   }
 
-  private Decision decide(PlanningContext context, ApplicationState state, CollectedMetrics read) {
-    EffectiveLimits limits = resolver.resolveLimits(context, state.lastCount());
-    Pause pause = context.parameters().pause();
-    Optional<Lesson> lesson = read.learn(context, limits.during(pause, context.now()));
+  private Decision decide(PlanningContext context, CollectedMetrics read) {
+    EffectiveLimits limits = resolver.resolveLimits(context, read.state().lastCount());
+    Optional<Lesson> lesson = CapacityLearning.learn(context, read, limits);
     Optional<ExpectedLoad> load = forecaster.forecast(context, read, lesson);
     PlanProblem problem = sizer.size(context, read, limits.fleet(), load);
     Solved solved = PlanSolver.solve(context, problem, load.isPresent());
     Guarded safe = guard.guard(context, solved, load, read.quality());
-    Guarded plan =
-        floors
-            .addFloors(context, limits, load, safe)
-            .during(pause, limits.standing(), context.now());
+    Guarded plan = floors.addFloors(context, limits, load, safe).within(limits.pause());
     return committer.commit(context, read, lesson, Decision.of(context, limits, load, plan));
   }
 }

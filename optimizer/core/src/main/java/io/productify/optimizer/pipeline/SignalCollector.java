@@ -2,7 +2,6 @@ package io.productify.optimizer.pipeline;
 
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
 import io.productify.optimizer.load.NodeSource.ClusterNode;
-import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.load.SignalReading;
 import io.productify.optimizer.load.SignalSource;
 import io.productify.optimizer.plan.engine.Engine.Need;
@@ -22,7 +21,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -128,16 +126,6 @@ public record SignalCollector(SignalSource source, NodeTargets nodes, PolicyReso
 
   private static Duration warmUp(Map<PolicyField, Object> policy) {
     return new ReactivePolicy(policy).duration(PolicyField.WARM_UP_SECONDS);
-  }
-
-  /** Reads the mean processor use of the replicas, percent of their allocation. */
-  CompletionStage<OptionalDouble> cpuPercent(
-      PlanningContext context, Optional<SignalReading> known) {
-    return reported(context.request(), context.now())
-        .or(() -> known)
-        .map(signals -> CompletableFuture.completedStage(signals.whole(Signal.AVERAGE_CPU)))
-        .orElseGet(() -> source.read(context.target(), Signal.AVERAGE_CPU, context.now()))
-        .exceptionally(failure -> OptionalDouble.empty());
   }
 
   private static Optional<SignalReading> reported(PlanRequest request, Instant now) {

@@ -51,7 +51,10 @@ class MetricsCollectorTest {
     PlanningContext context = threeRun();
     return new ApplicationRegistry(1, StateStore.NONE)
         .load(context.target(), context.now(), Duration.ZERO, false)
-        .thenCompose(state -> Pipelines.collector(sources).collectMetrics(context, state))
+        .thenCompose(state ->
+            Pipelines.collector(sources)
+                .collectMetrics(
+                    SettingsInForce.of(context, state.learned(), sources.windows()), state))
         .toCompletableFuture();
   }
 

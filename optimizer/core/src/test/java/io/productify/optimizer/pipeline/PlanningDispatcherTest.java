@@ -12,6 +12,7 @@ import io.productify.optimizer.plan.engine.Proportional;
 import io.productify.optimizer.plan.engine.UnknownEngineException;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.DecisionStamp;
+import io.productify.optimizer.plan.request.OverloadedException;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.time.VirtualScheduler;
 import java.time.Duration;

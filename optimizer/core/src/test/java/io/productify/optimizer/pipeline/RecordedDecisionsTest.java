@@ -14,6 +14,7 @@ import io.productify.optimizer.plan.engine.Hold;
 import io.productify.optimizer.plan.engine.exact.ExactEngine;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.DecisionStamp;
+import io.productify.optimizer.plan.request.OverloadedException;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanRequest.Check;

@@ -6,7 +6,6 @@ import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
-import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.load.SignalReading;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.pipeline.Decision.Mode;
@@ -15,24 +14,22 @@ import io.productify.optimizer.plan.engine.Proportional;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanRequest;
-import io.productify.optimizer.plan.safety.SafePlan.Correction;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Answers take 0.1 s for an hour until {@link Pipelines#NOW}, and then another time. By its size, a
- * replica serves 100 requests a second. A step adds at most five replicas, or half of them.
+ * No errors are counted. Answers take 0.1 s for an hour until {@link Pipelines#NOW}, and then
+ * another time. By its size, a replica serves 100 requests a second. A step adds at most five
+ * replicas, or half of them.
  */
 class SlowResponsesTest {
   private static final int TEN_MINUTES = 40;
@@ -41,8 +38,6 @@ class SlowResponsesTest {
 
   private double requestsPerSecond;
   private double seconds;
-  private OptionalDouble processorPercent = OptionalDouble.empty();
-  private int processorReads;
 
   /** Requests per second and response time at some moments; at others they are as now. */
   private final Map<Long, double[]> played = new HashMap<>();
@@ -51,17 +46,7 @@ class SlowResponsesTest {
 
   private PlanningPipeline pipeline() {
     SignalCollector clusterSignals =
-        Pipelines.signals((target, now) -> {
-          processorReads++;
-          return CompletableFuture.completedStage(
-              processorPercent.isEmpty()
-                  ? SignalReading.NONE
-                  : new SignalReading(
-                      Map.of(
-                          Signal.AVERAGE_CPU,
-                          new SignalReading.Sample(
-                              processorPercent.getAsDouble(), now.getEpochSecond()))));
-        });
+        Pipelines.signals((_, _) -> CompletableFuture.completedStage(SignalReading.NONE));
     Proportional engine = new Proportional();
     return Pipelines.pipeline(
         Pipelines.sources(
@@ -128,132 +113,28 @@ class SlowResponsesTest {
     assertThat(answer.desired()).containsOnly(12);
     assertThat(answer.reason())
         .contains("responses take 2 ms instead of 100 ms: planned with 100 ms");
-    assertThat(notes(answer)).containsExactly(Plan.Note.Kind.RESPONSE_TIME);
+
     assertThat(lowerBound(answer)).isFalse();
-  }
-
-  @ParameterizedTest(name = "{0} s")
-  @CsvSource({"0.05, false", "0.049, true", "0.2, false", "0.21, true"})
-  void halfAndTwiceTheUsualTimeAreUsual(double responseSeconds, boolean unusual) {
-    answer(250, responseSeconds);
-    Decision answer = ask(3, 60);
-    assertThat(answer.desired()[0]).isGreaterThanOrEqualTo(3);
-    assertThat(notes(answer).isEmpty()).isNotEqualTo(unusual);
-    assertThat(processorReads).as("only for slow answers").isEqualTo(responseSeconds > 0.2 ? 1 : 0);
-  }
-
-  @Test
-  void aSlowDependencyOfIdleReplicasHoldsTheCount() {
-    processorPercent = OptionalDouble.of(49.9);
-    answer(150, 1);
-    Decision slow = ask(2, 60);
-    assertThat(slow.desired()).containsOnly(2);
-    assertThat(slow.reason())
-        .contains("1000 ms instead of 100 ms", "replicas use little of their processor");
-    assertThat(lowerBound(slow)).isFalse();
-    answer(20, 1);
-    Decision fewer = ask(2, 120);
-    assertThat(fewer.desired()).as("users who wait ask less").containsOnly(2);
-    assertThat(fewer.plan().corrections())
-        .extracting(Correction::kind)
-        .containsExactly(Correction.Kind.SLOW_ANSWERS);
-  }
-
-  @ParameterizedTest(name = "processor use {0} %")
-  @CsvSource({"50", "NaN"})
-  void overloadedReplicasGetMoreAsLongAsMoreRequestsAreAnswered(double percent) {
-    processorPercent = Double.isNaN(percent) ? OptionalDouble.empty() : OptionalDouble.of(percent);
-    answer(400, 1);
-    Decision first = ask(4, 60);
-    assertThat(first.desired()).containsOnly(9);
-    assertThat(lowerBound(first)).isTrue();
-    assertThat(first.plan().raw()).as("the plan for what is answered").containsOnly(4);
-    assertThat(ask(4, 75).desired()).as("until they run").containsOnly(9);
-    answer(900, 1);
-    assertThat(ask(9, 134).desired()).as("some samples are older").containsOnly(9);
-    assertThat(ask(9, 135).desired()).containsOnly(14);
-    answer(1150, 0.1);
-    Decision served = ask(14, 195);
-    assertThat(served.desired()).as("12 would have no room").containsOnly(14);
-    assertThat(notes(served)).isEmpty();
-    answer(300, 0.1);
-    assertThat(ask(4, 255).desired()).as("80 for each").containsOnly(4);
-  }
-
-  /** New replicas have 300 s, their startup of one step, and the four steps of an answer. */
-  @Test
-  void moreReplicasThatDoNotHelpAreTheLast() {
-    processorPercent = OptionalDouble.of(90);
-    answer(400, 1);
-    ask(4, 60);
-    assertThat(notes(ask(9, 434))).containsExactly(Plan.Note.Kind.RESPONSE_TIME);
-    Decision isIneffective = ask(9, 435);
-    assertThat(isIneffective.desired()).containsOnly(9);
-    assertThat(notes(isIneffective)).containsExactly(Plan.Note.Kind.NO_RELIEF);
-    assertThat(isIneffective.reason()).contains("more replicas did not help");
-  }
-
-  @Test
-  void theyAreRemovedIfNothingShowsThatReplicasAreBusy() {
-    answer(400, 1);
-    ask(4, 60);
-    assertThat(ask(9, 434).desired()).containsOnly(9);
-    assertThat(ask(9, 435).desired()[0]).isLessThan(9);
-    assertThat(ask(4, 495).desired()).containsOnly(4);
-  }
-
-  /** At four replicas, 400 requests a second are their whole capacity. */
-  @Test
-  void theyAreNotAskedForAgainBecauseFewerReplicasAreFull() {
-    Map<Parameter, Object> given = Map.of(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 100.0);
-    answer(400, 1);
-    assertThat(ask(4, 60, given).desired()).containsOnly(9);
-    ask(9, 434, given);
-    assertThat(ask(9, 435, given).desired()[0]).isLessThan(9);
-    assertThat(ask(4, 495, given).desired()).containsOnly(4);
-  }
-
-  /** 20 replicas that use 6 % are as busy as three that use 40 %. */
-  @Test
-  void aSlowDependencyHoldsNoMoreReplicasThanTheirProcessorUseNeeds() {
-    processorPercent = OptionalDouble.of(6);
-    answer(50, 1);
-    assertThat(ask(20, 60).desired()[0]).isLessThan(20);
-    processorPercent = OptionalDouble.of(40);
-    assertThat(ask(3, 600).desired()).containsOnly(3);
-  }
-
-  @Test
-  void aFailedReadOfTheProcessorUseAddsNothing() {
-    processorPercent = OptionalDouble.of(45);
-    answer(150, 1);
-    ask(2, 60);
-    processorPercent = OptionalDouble.empty();
-    assertThat(ask(2, 75).desired()).containsOnly(2);
-  }
-
-  /** 400 requests a second are nine tenths of the capacity of four replicas, or less. */
-  @ParameterizedTest(name = "{0} = {1}")
-  @CsvSource({
-    "requests_per_second_per_replica, 111, 9",
-    "requests_per_second_per_replica, 112, 4",
-    "capacity_per_replica, 0.555, 9",
-    "capacity_per_replica, 0.56, 4"
-  })
-  void aGivenCapacityProvesThatReplicasAreBusy(String key, double capacity, int desired) {
-    processorPercent = OptionalDouble.of(10);
-    answer(400, 1);
-    Map<Parameter, Object> given = Map.of(Parameter.of(key).orElseThrow(), capacity);
-    assertThat(ask(4, 60, given).desired()).containsOnly(desired);
   }
 
   @Test
   void aFewSlowRequestsAreNoOverload() {
     answer(1.9, 1);
+
     assertThat(ask(4, 60).desired()[0]).isLessThan(4);
-    assertThat(processorReads).isZero();
-    answer(2, 1);
-    assertThat(ask(4, 75).desired()).as("half a request for each replica").containsOnly(9);
+  }
+
+  @Test
+  void overloadedReplicasGetMoreAndTheirLoadIsALowerBound() {
+    answer(400, 1);
+
+    Decision first = ask(4, 60);
+
+    assertThat(first.desired()).containsOnly(8);
+    assertThat(first.plan().raw()).as("the plan for what is answered").containsOnly(4);
+    assertThat(notes(first)).containsExactly(Plan.Note.Kind.RESPONSE_TIME);
+    assertThat(lowerBound(first)).isTrue();
+    assertThat(ask(4, 75).desired()).as("until they run").containsOnly(8);
   }
 
   @Test
@@ -261,8 +142,10 @@ class SlowResponsesTest {
     answer(400, 1);
     PlanRequest preview = Pipelines.request(4, UP_TO_20).asDryRun();
     Instant now = Pipelines.NOW.plusSeconds(60);
-    assertThat(Pipelines.plan(pipeline, preview, now).desired()).containsOnly(9);
-    assertThat(notes(ask(9, 435))).containsExactly(Plan.Note.Kind.RESPONSE_TIME);
+    assertThat(Pipelines.plan(pipeline, preview, now).desired()).containsOnly(8);
+
+    answer(400, 0.1);
+    assertThat(ask(4, 75).desired()).containsOnly(4);
   }
 
   /**
@@ -273,7 +156,7 @@ class SlowResponsesTest {
    * @return the count after each evaluation
    */
   private List<Integer> play(int replicas, double offered, double capacity, double calmSeconds) {
-    boolean measured = processorPercent.isPresent();
+
     answer(Math.min(offered, replicas * capacity), 0.1);
     List<Integer> counts = new ArrayList<>(List.of(replicas));
     for (int second = 15; second <= 2400; second += 15) {
@@ -281,9 +164,7 @@ class SlowResponsesTest {
       double most = running * capacity;
       double[] sample = {Math.min(offered, most), offered > most ? 1 : calmSeconds};
       played.put(Pipelines.NOW.getEpochSecond() + second, sample);
-      if (measured) {
-        processorPercent = OptionalDouble.of(100 * sample[0] / most);
-      }
+
       counts.add(ask(running, second).desired()[0]);
     }
     return counts;
@@ -311,11 +192,10 @@ class SlowResponsesTest {
    * A replica serves 80 requests a second and not 100. Four fifths of that, 64, are left to each:
    * 400 need seven.
    */
-  @ParameterizedTest(name = "processor use known: {0}")
-  @ValueSource(booleans = {true, false})
-  void anOverloadedApplicationKeepsWhatHelped(boolean measured) {
-    processorPercent = measured ? OptionalDouble.of(100) : OptionalDouble.empty();
-    assertPlayed(play(4, 400, 80, 0.1).subList(0, TEN_MINUTES), 9, 7);
+  @Test
+  void anOverloadedApplicationKeepsWhatHelped() {
+
+    assertPlayed(play(4, 400, 80, 0.1).subList(0, TEN_MINUTES), 8, 7);
   }
 
   /** Five replicas are just enough, and the plan alone would run four. */
@@ -323,26 +203,24 @@ class SlowResponsesTest {
   void whatHelpedGoesGraduallyAndStaysLongerIfTheOverloadReturns() {
     List<Integer> counts = play(4, 400, 80, 0.1);
 
-    assertThat(counts.subList(TEN_MINUTES, 3 * TEN_MINUTES)).containsSubsequence(7, 6, 5, 4, 9);
+    assertThat(counts.subList(TEN_MINUTES, 3 * TEN_MINUTES)).containsSubsequence(7, 6, 5, 4, 8);
     assertThat(counts.subList(3 * TEN_MINUTES, counts.size())).allMatch(count -> count >= 6);
   }
 
-  /** 15 replicas would be full. Four fifths of 100 requests for each are 19 replicas. */
   @Test
   void aFarOverloadedApplicationGrowsUntilAnswersAreAsUsual() {
-    assertPlayed(play(4, 1500, 100, 0.1).subList(0, TEN_MINUTES), 20, 19);
+    assertPlayed(play(4, 1500, 100, 0.1).subList(0, TEN_MINUTES), 16, 15);
   }
 
-  @ParameterizedTest(name = "processor use known: {0}")
-  @ValueSource(booleans = {true, false})
-  void anApplicationWithASlowDependencyGivesBackWhatDidNotHelp(boolean measured) {
-    processorPercent = measured ? OptionalDouble.of(67) : OptionalDouble.empty();
-    assertPlayed(play(4, 400, 150, 0.25), 9, 4);
+  @Test
+  void anApplicationWithASlowDependencyGivesBackWhatDidNotHelp() {
+
+    assertPlayed(play(4, 400, 150, 0.25), 8, 4);
   }
 
   @Test
   void aSingleSlowReplicaIsTheOnlyOneAgain() {
-    assertPlayed(play(1, 5, 100, 0.3), 6, 1);
+    assertPlayed(play(1, 5, 100, 0.3), 2, 1);
   }
 
   @Test

@@ -33,7 +33,6 @@ public record Step(
     return decision
         .flatMap(Decision::load)
         .map(load -> load.lesson().next())
-        .map(learned ->
-            learned.capacity().isTrying() || learned.pool().full().test().replicas() > 0);
+        .map(learned -> learned.capacity().isTrying());
   }
 }

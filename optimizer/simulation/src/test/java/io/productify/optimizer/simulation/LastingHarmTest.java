@@ -286,7 +286,8 @@ class LastingHarmTest {
     Run shop = new Scenario().earlierCount(60).loadTested().start();
     shop.installation()
         .store()
-        .edit(shop.installation().target(), none -> "replica.capacity 1.8\nreplica.recalled 1\n");
+        .edit(
+            shop.installation().target(), none -> "replica.highest_rate 1.8\nreplica.recalled 1\n");
 
     assertThat(shop.play("30s").lastDecision().capacity().orElseThrow().evidence().provenRate())
         .isCloseTo(1.8, within(0.01));

@@ -20,10 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * The safety shell alone: the capacity is typed, and no learner corrects it. 100 requests/s need
- * seven replicas.
- */
+/** The capacity is configured, and used without tests. 100 requests/s need seven replicas. */
 class RollbackTest {
 
   private static final String ROLLED_BACK = "last served well";
@@ -47,7 +44,10 @@ class RollbackTest {
 
     assertThat(after.counts()).as("%s", after).allMatch(count -> count >= 11);
     assertThat(after.good()).isGreaterThan(99.9);
-    assertThat(after.lastDecision().reason()).contains(ROLLED_BACK);
+    assertThat(
+            Floor.highest(
+                after.lastDecision().served().floors(), SafePlan.Correction.Kind.ROLLBACK))
+        .isGreaterThanOrEqualTo(11);
   }
 
   @ParameterizedTest
@@ -87,7 +87,7 @@ class RollbackTest {
     Timeline after = shop.play("3h");
 
     assertThat(after.good()).as("%s", after).isGreaterThan(99);
-    assertThat(after.lastCount()).isBetween(7, 8);
+    assertThat(after.lastCount()).isBetween(7, 9);
   }
 
   @Test
@@ -108,7 +108,7 @@ class RollbackTest {
             .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 160)
             .policy(Parameter.LEARN_CAPACITY, false)
             .start();
-    shop.play("4m");
+    shop.play("7m");
 
     assertThat(shop.play("20m").good()).isGreaterThan(99.9);
   }

@@ -128,11 +128,7 @@ class ScaleUpCasesTest {
   @ParameterizedTest
   @EnumSource(names = {"PROXY", "INSIDE"})
   void replicasThatExhaustADatabaseGoAtOnce(Load load) {
-    Run run =
-        load.scenario()
-            .load(second -> 140)
-            .earlierUtilization(load == Load.PROXY ? 0.8 : 0.5)
-            .start();
+    Run run = load.scenario().load(second -> 140).earlierUtilization(0.8).start();
     int usual = run.play("15m").lastCount();
 
     Timeline incident = run.play("12m", Fault.CONTENTION.of(usual - 2));

@@ -43,7 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -66,7 +65,7 @@ public final class PrometheusSignals
   private final NodeReader nodes;
   private final Rhythms rhythms;
   private final ConventionFinder conventions;
-  private final Duration soon;
+
   private final OnceLog log = new OnceLog(PrometheusSignals.class);
 
   /** Opens no connection yet. */
@@ -88,7 +87,6 @@ public final class PrometheusSignals
     this.nodes = new NodeReader(client, settings);
     this.rhythms = new Rhythms(prometheus);
     this.conventions = new ConventionFinder(prometheus, app -> prometheus.series());
-    this.soon = Duration.ofMillis(Math.max(1, prometheus.endpoint().timeoutMs() / 3));
   }
 
   @Override
@@ -135,28 +133,6 @@ public final class PrometheusSignals
     return due
         ? all.call(answer -> rhythms.learn(client, List.of(load), List.of(answer), now))
         : all;
-  }
-
-  /** One query, with a third of the usual time limit, because a plan waits for the answer. */
-  @Override
-  public CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {
-    SignalQueries queries =
-        new SignalQueries(prometheus, Load.assumed(prometheus, target), settings, client.dialect());
-    String ofOneJob =
-        SignalReader.OF_ALLOCATIONS.contains(signal)
-            ? " unless %s > 1".formatted(queries.jobs())
-            : "";
-    CompletableFuture<OptionalDouble> read =
-        Optional.ofNullable(queries.of(Duration.ZERO).get(signal))
-            .map(query -> find(signal.label(), query + ofOneJob, now))
-            .orElseGet(() -> Uni.createFrom().item(PrometheusAnswer.NONE))
-            .map(answer ->
-                PrometheusAnswer.finite(answer.series())
-                    .limit(1)
-                    .filter(value -> answer.whole() && value >= 0)
-                    .findAny())
-            .subscribeAsCompletionStage();
-    return background.scheduler().within(soon, read).exceptionally(late -> OptionalDouble.empty());
   }
 
   private Uni<PrometheusAnswer> find(String name, String query, Instant now) {

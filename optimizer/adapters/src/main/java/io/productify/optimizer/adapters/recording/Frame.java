@@ -5,7 +5,6 @@ import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.learn.objectives.PastCapacity;
-import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.QueueReading;
@@ -107,7 +106,6 @@ public record Frame(
       Past past,
       Optional<Objectives> objectives,
       Optional<SignalReading> signals,
-      OptionalDouble cpuPercent,
       Optional<NodeTarget> nodes,
       Optional<Forecast> forecast) {}
 
@@ -116,8 +114,7 @@ public record Frame(
       LoadHistory requests,
       LoadHistory cpu,
       Optional<String> doubt,
-      Optional<PastCapacity> capacity,
-      Optional<ShownCapacity> shown) {}
+      Optional<PastCapacity> capacity) {}
 
   /** The planned counts and their reasons; no counts if the request failed. */
   public record Answer(List<Integer> counts, String shortReason, String reason) {

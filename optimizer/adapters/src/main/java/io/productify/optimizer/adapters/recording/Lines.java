@@ -23,9 +23,10 @@ final class Lines {
 
   /**
    * The version of the frames that this release writes. It rises with each change of their fields.
-   * Version 2 has the resources of the replicas, and model servers.
+   * Version 2 has the resources of the replicas, and model servers. Version 3 has one history for
+   * all kinds of requests.
    */
-  static final int NEWEST_VERSION = 2;
+  static final int NEWEST_VERSION = 3;
 
   /** A longer line would cost the recorder and the reader too much memory. */
   static final int MAX_BYTES = 2 << 20;

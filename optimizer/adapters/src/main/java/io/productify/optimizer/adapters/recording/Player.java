@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.recording;
 
+import io.productify.optimizer.adapters.sql.OldDocuments;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.PlanningPipeline;
@@ -12,6 +13,7 @@ import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.state.StateStore;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,6 +26,12 @@ import org.jspecify.annotations.Nullable;
 /** Plans the frames of a recording again, one line after the other. Not thread-safe. */
 public final class Player {
   private static final long LIMIT_MILLIS = 300_000;
+
+  /** Removes the readings that only frames up to version 2 have. */
+  private static final List<Map<String, ?>> RETIRED =
+      List.of(
+          Map.of("readings", Collections.singletonMap("cpuPercent", null)),
+          Map.of("readings", Map.of("past", Collections.singletonMap("shown", null))));
 
   private final List<Engine> engines;
   private ApplicationRegistry states = new ApplicationRegistry(1, StateStore.NONE);
@@ -72,7 +80,8 @@ public final class Player {
     boolean first = line.containsKey(Lines.DOCUMENT);
     Object next = Patch.apply(first ? null : tree, line.getOrDefault(Lines.FRAME, Map.of()));
     tree = next;
-    Frame frame = TreeReader.read(next, Frame.class);
+    Frame frame =
+        TreeReader.read(RETIRED.stream().reduce(next, Patch::apply, (one, _) -> one), Frame.class);
     if (first) {
       begin(line, frame.request().target());
     }
@@ -121,7 +130,11 @@ public final class Player {
         known -> states.resume(target, known.resumed()),
         () ->
             states.restore(
-                new StateRecord.Document(target, 1, 0, String.valueOf(line.get(Lines.DOCUMENT)))));
+                new StateRecord.Document(
+                    target,
+                    1,
+                    0,
+                    OldDocuments.converted(String.valueOf(line.get(Lines.DOCUMENT))))));
   }
 
   /** Returns the state of a line; empty if this version has other fields. */

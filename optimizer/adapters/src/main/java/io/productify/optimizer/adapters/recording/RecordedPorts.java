@@ -12,8 +12,6 @@ import io.productify.optimizer.forecast.Persistence;
 import io.productify.optimizer.learn.objectives.LearnedLatency;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.learn.objectives.PastCapacity;
-import io.productify.optimizer.learn.objectives.PastPool;
-import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsUnavailableException;
@@ -21,7 +19,6 @@ import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.ScalingTarget;
-import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.load.SignalReading;
 import io.productify.optimizer.load.SignalSource;
 import io.productify.optimizer.pipeline.Committer;
@@ -95,11 +92,6 @@ record RecordedPorts(Frame.Settings settings, Frame.Readings readings)
   }
 
   @Override
-  public CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {
-    return completedStage(readings.cpuPercent());
-  }
-
-  @Override
   public CompletionStage<Objectives> read(
       ScalingTarget target,
       Optional<LatencyObjective> latency,
@@ -152,11 +144,6 @@ record RecordedPorts(Frame.Settings settings, Frame.Readings readings)
   @Override
   public Optional<String> doubt(ScalingTarget target) {
     return readings.past().doubt();
-  }
-
-  @Override
-  public CompletionStage<Optional<ShownCapacity>> shown(PastPool.Query asked, Instant now) {
-    return completedStage(readings.past().shown());
   }
 
   @Override

@@ -8,8 +8,6 @@ import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.learn.objectives.LearnedLatency;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.learn.objectives.PastCapacity;
-import io.productify.optimizer.learn.objectives.PastPool;
-import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsWindow;
@@ -17,7 +15,6 @@ import io.productify.optimizer.load.NodeSource.ClusterNode;
 import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.ScalingTarget;
-import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.load.SignalReading;
 import io.productify.optimizer.load.SignalSource;
 import io.productify.optimizer.pipeline.Decision;
@@ -86,11 +83,9 @@ final class TappedPorts
             historiesByCpu.getOrDefault(false, LoadHistory.NONE),
             historiesByCpu.getOrDefault(true, LoadHistory.NONE),
             answer(String.class),
-            answer(PastCapacity.class),
-            answer(ShownCapacity.class)),
+            answer(PastCapacity.class)),
         answer(Objectives.class),
         answer(SignalReading.class),
-        answer(OptionalDouble.class).orElse(OptionalDouble.empty()),
         answer(NodeTarget.class),
         answer(Forecast.class)
             .map(whole -> decision.slo().isPresent() ? withMediansOnly(whole) : whole));
@@ -143,11 +138,6 @@ final class TappedPorts
   @Override
   public CompletionStage<SignalReading> read(ScalingTarget target, Instant now) {
     return real.signals().source().read(target, now).thenApply(this::keep);
-  }
-
-  @Override
-  public CompletionStage<OptionalDouble> read(ScalingTarget target, Signal signal, Instant now) {
-    return real.signals().source().read(target, signal, now).thenApply(this::keep);
   }
 
   @Override
@@ -216,11 +206,6 @@ final class TappedPorts
   @Override
   public Optional<String> doubt(ScalingTarget target) {
     return keepAny(real.histories().doubt(target));
-  }
-
-  @Override
-  public CompletionStage<Optional<ShownCapacity>> shown(PastPool.Query asked, Instant now) {
-    return real.objectives().shown(asked, now).thenApply(this::keepAny);
   }
 
   /** The plan of a queue does not wait for this answer, so a late one is no input. */

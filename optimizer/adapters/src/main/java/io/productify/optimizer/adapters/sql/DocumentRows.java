@@ -91,6 +91,6 @@ final class DocumentRows {
         target,
         row.getLong("document_version"),
         row.getLong("document_author"),
-        Objects.requireNonNullElse(row.getString("document"), ""));
+        OldDocuments.converted(Objects.requireNonNullElse(row.getString("document"), "")));
   }
 }

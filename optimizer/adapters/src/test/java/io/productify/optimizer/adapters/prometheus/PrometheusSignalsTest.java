@@ -73,10 +73,6 @@ class PrometheusSignalsTest {
             .willReturn(answer));
   }
 
-  private static String value(double value) {
-    return "{\"metric\":{},\"value\":[0,\"%s\"]}".formatted(value);
-  }
-
   /** Answers the joined query, which is too long for an address. */
   private void answerAll(ResponseDefinitionBuilder answer) {
     fake.server.stubFor(post(urlPathEqualTo(FakePrometheus.INSTANT)).willReturn(answer));
@@ -112,14 +108,6 @@ class PrometheusSignalsTest {
         .containsEntry(Signal.AVERAGE_CPU, new Sample(42, 1_700_000_000))
         .containsEntry(Signal.QUEUED, new Sample(2, NOW.getEpochSecond()));
     assertThat(fake.requests()).as("all are joined").hasSize(1);
-  }
-
-  @Test
-  void oneSignalTakesOneQuery() {
-    answer("avg(100 * (avg_over_time(nomad_client_allocs_cpu_total_ticks", value(42));
-    assertThat(signals.read(SHOP, Signal.AVERAGE_CPU, NOW).toCompletableFuture().join())
-        .hasValue(42);
-    assertThat(fake.requests()).hasSize(1);
   }
 
   @Test

@@ -662,14 +662,6 @@ django_http_responses_total_by_status_total django_http_requests_latency_includi
         .as("that of the job with two replicas")
         .hasValue(new Allocation(500, 1000));
     assertThat(signals(ambiguous).partial()).contains(Signal.AVERAGE_CPU, Signal.MAX_CPU);
-    assertThat(signals.read(ambiguous, Signal.AVERAGE_CPU, NOW).toCompletableFuture().join())
-        .isEmpty();
-    assertThat(
-            signals
-                .read(cart("prod", "cart", "server"), Signal.AVERAGE_CPU, NOW)
-                .toCompletableFuture()
-                .join())
-        .hasValue(10);
   }
 
   @Test

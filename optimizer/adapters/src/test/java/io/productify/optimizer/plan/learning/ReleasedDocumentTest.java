@@ -3,6 +3,7 @@ package io.productify.optimizer.plan.learning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.adapters.sql.OldDocuments;
 import io.productify.optimizer.adapters.sql.ReleasedStore;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.headroom.HeadroomEstimator;
@@ -20,7 +21,7 @@ class ReleasedDocumentTest {
       new String(ReleasedStore.bytes("65656c0d", "learned.txt"), StandardCharsets.UTF_8);
 
   private static String savedAgain(String document) {
-    Checkpoint read = Checkpoint.read(document);
+    Checkpoint read = Checkpoint.read(OldDocuments.converted(document));
     HeadroomEstimator headroom = new HeadroomEstimator();
     headroom.restore(read.part("headroom"));
     Checkpoint written = new Checkpoint();

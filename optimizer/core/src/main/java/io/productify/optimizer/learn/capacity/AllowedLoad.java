@@ -1,8 +1,10 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.load.Slowness;
+
 /**
  * The load that a replica may be given. All rates are requests per second of one replica, at the
- * present work of a request.
+ * present work of a request, or its cores where CPU is the load.
  *
  * <pre>
  * the policy          the allowed load
@@ -50,7 +52,7 @@ public record AllowedLoad(
    * below a stated limit; far below it, the step may have filled the replicas.
    */
   double safeAfterWaitingAt(double rate) {
-    return STEP * STEP * rate >= stated ? rate / STEP : ProvenRate.SAFE_UTILIZATION * rate;
+    return STEP * STEP * rate >= stated ? rate / STEP : Slowness.SAFE_UTILIZATION * rate;
   }
 
   /** Returns the highest rate of a scale-down test. */

@@ -3,6 +3,7 @@ package io.productify.optimizer.learn.capacity;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.latency.Noise;
 import io.productify.optimizer.learn.latency.UsualHours;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.Slowness;
 
 /**
@@ -90,7 +91,7 @@ record Baseline(
     boolean mild =
         burst < Unloaded.FEW_ERRORS
             || isSpikeBelow(Slowness.FACTOR * noise.factor(2 * Knee.SIGNIFICANT), harm, knee);
-    return mild ? 3 * Conditions.SETTLING_SECONDS / 2 : 0;
+    return mild ? 3 * Trial.SETTLING_SECONDS / 2 : 0;
   }
 
   private boolean isUsualSpike(Sample sample, Knee knee) {
@@ -148,7 +149,7 @@ record Baseline(
         / (1
             + Math.pow(noise.spread() / HALVING_SPREAD, 2)
                 * 2
-                * Conditions.SETTLING_SECONDS
+                * Trial.SETTLING_SECONDS
                 / window.seconds());
   }
 
@@ -312,7 +313,7 @@ record Baseline(
             || harm.seconds() >= Knee.LASTING_SECONDS;
     // Errors that the trial has lessened may end with further replicas.
     boolean withRoom =
-        ProvenRate.SAFE_UTILIZATION * relief.replicas() >= harm.replicas()
+        Slowness.SAFE_UTILIZATION * relief.replicas() >= harm.replicas()
             && (measured.usual().failedShare() > unloaded.usual().failedShare()
                 || relief.failedShare() < drift.withRoom());
     return new Baseline(

@@ -1,10 +1,14 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.Conditions.Approach;
 import io.productify.optimizer.learn.capacity.Shortage.Losses;
 import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.learn.objectives.PastCapacity;
+import io.productify.optimizer.learn.resource.HiddenPool;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
+import io.productify.optimizer.learn.trial.Contention;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.Slowness;
 import java.time.Duration;
@@ -78,6 +82,17 @@ public final class CapacityLearner {
   /** A hash of the limits that the policy states; 0 until it is known. */
   private int settings;
 
+  private Approach approach = Approach.TESTED;
+
+  /** When the approach last changed so that the history must be asked again; else 0. */
+  private long approachEpochSecond;
+
+  /** The requests in progress at the allowed load; 0 until a plan has told it. Not saved. */
+  private double allowedInProgress;
+
+  /** The replicas whose flat number of busy workers has begun the open test. Not saved. */
+  private Trial.Reading flat = Trial.Reading.NONE;
+
   /** The healthy window that this request has completed. */
   private Optional<Sample> served = Optional.empty();
 
@@ -103,6 +118,10 @@ public final class CapacityLearner {
     copy.latencySeconds = latencySeconds;
     copy.slowWeight = slowWeight;
     copy.settings = settings;
+    copy.allowedInProgress = allowedInProgress;
+    copy.flat = flat;
+    copy.approach = approach;
+    copy.approachEpochSecond = approachEpochSecond;
     return copy;
   }
 
@@ -121,30 +140,11 @@ public final class CapacityLearner {
     beforeTheTrial = state.number("before_the_trial", beforeTheTrial);
     window = window.exchange(state, "window");
     limited = state.number("limited", limited);
+
     latencySeconds = state.number("latency_seconds", latencySeconds);
     slowWeight = state.number("slow_weight", slowWeight);
     settings = (int) state.whole("settings", settings);
-  }
-
-  /** Takes over what a document of version 1 has under other names. */
-  public void migrate(Checkpoint document) {
-    FirstVersion first = new FirstVersion(document);
-    verdict = first.verdict();
-    limited = verdict.limited();
-    shortage = first.withWaitingRefusals(shortage);
-  }
-
-  /**
-   * Leaves room below the proven rate of a document up to version 2, if scale-down tests or an
-   * overload may have taken that rate near saturation.
-   */
-  public void leaveRoom(Checkpoint state) {
-    if (model.hasBegun()
-        && (probe.sinceEpochSecond() > 0
-            || state.number("limit.rate", 0) > 0
-            || model.hasSeenTheKnee())) {
-      model = model.lowered(ProvenRate.SAFE_UTILIZATION * model.proven());
-    }
+    approach = state.choice("approach", approach);
   }
 
   /** Returns a number that changes whenever the state is worth saving again. */
@@ -205,11 +205,59 @@ public final class CapacityLearner {
    * @param limits a hash of the limits that the policy states
    */
   public void advanceTo(long epochSecond, int limits, Conditions conditions) {
+    // Tests may have proven a rate at which a hidden pool was full.
+    boolean lostSight = approach == Approach.TESTED && conditions.approach() == Approach.UNTESTED;
+    if (model.hasBegun()
+        && (lostSight || (approach == Approach.CONFIGURED && approach != conditions.approach()))) {
+      model = lostSight ? LearnedReplica.NONE : model;
+      approachEpochSecond = epochSecond;
+    }
+    approach = conditions.approach();
     model =
         (settings == 0 || settings == limits ? model : model.afterANewSetting())
             .at(epochSecond)
             .following(conditions);
     settings = limits;
+    allowedInProgress = model.hasBegun() ? model.allowedInProgress(conditions) : 0;
+  }
+
+  public long approachEpochSecond() {
+    return approachEpochSecond;
+  }
+
+  /**
+   * Returns the busy workers from which a replica with a pool of unknown size looks full.
+   *
+   * @param noise the share by which they change from minute to minute
+   */
+  public double fullWorkers(double noise) {
+    boolean hasRoom = model.limit().isKnown() || model.stated().rate() > 0;
+    double rise =
+        hasRoom ? 0 : Math.min(Slowness.KNEE, ProvenRate.SAME_RATE + 2 * Knee.SIGNIFICANT * noise);
+    return allowedInProgress > 0
+        ? Math.max(
+            allowedInProgress
+                * (approach == Approach.CONFIGURED ? 1 : Math.max(AllowedLoad.STEP, rise)),
+            Slowness.KNEE * Slowness.MIN_IN_PROGRESS)
+        : Double.POSITIVE_INFINITY;
+  }
+
+  /**
+   * Follows the scale-up test against full replicas. If their busy workers were flat, and more
+   * replicas then count more requests, the earlier rate was all that their pool serves.
+   *
+   * @param load the good responses per second now
+   */
+  public void follow(Trial round, boolean isFlat, double load) {
+    if (flat.replicas() > 0 && Probe.rises(flat.throughput(), load)) {
+      double rate = flat.throughput() / flat.replicas();
+      model = model.limited(rate, HiddenPool.safeShare(rate * model.seconds()) * rate, false);
+      flat = Trial.Reading.NONE;
+    } else if (!round.isOpen()) {
+      flat = Trial.Reading.NONE;
+    } else if (isFlat) {
+      flat = round.before();
+    }
   }
 
   /**
@@ -284,7 +332,7 @@ public final class CapacityLearner {
         && around / replicas <= (1 + ProvenRate.MARGIN) * model.trusted()
         && seeing(conditions).seesOverload()
         && !model.isCapped()) {
-      model = model.proving(ProvenRate.SAFE_UTILIZATION * spike / replicas);
+      model = model.proving(Slowness.SAFE_UTILIZATION * spike / replicas);
     }
   }
 
@@ -366,7 +414,7 @@ public final class CapacityLearner {
       return afterHarm(harm, lost, conditions);
     }
     if (!excused && showsCapacity) {
-      curve.add(sample, knee.excess(sample), model.capacity(conditions));
+      addToTheCurve(sample, conditions);
       learnFromWindow(conditions);
     } else if (knee.isHealthy(window)) {
       window = Sample.NONE;
@@ -388,6 +436,13 @@ public final class CapacityLearner {
         Shortage.of(harm, knee, conditions).raisedTo(Math.min(conditions.maxReplicas(), before));
   }
 
+  private void addToTheCurve(Sample sample, Conditions conditions) {
+    if (conditions.approach() != Approach.CONFIGURED) {
+      curve.add(
+          sample, model.knee(conditions.objective()).excess(sample), model.capacity(conditions));
+    }
+  }
+
   private boolean showsCapacity(Sample sample, Conditions conditions) {
     return conditions.measuresRate() && !model.hasFreeRequests(sample);
   }
@@ -399,7 +454,7 @@ public final class CapacityLearner {
   private void learnFromWindow(Conditions conditions) {
     Objective objective = conditions.objective();
     boolean proves = window.requests() >= objective.proofRequests();
-    if (window.seconds() < (proves ? 2 * Conditions.SETTLING_SECONDS : LONG_WINDOW_SECONDS)) {
+    if (window.seconds() < (proves ? 2 * Trial.SETTLING_SECONDS : LONG_WINDOW_SECONDS)) {
       return;
     }
     forgetEndedErrors(window, objective);
@@ -453,8 +508,8 @@ public final class CapacityLearner {
     probe = probe.ended(harm.endEpochSecond());
     window = Sample.NONE;
     verdict = free ? verdict : verdict.after(harm, conditions.objective());
-    boolean refuses = knee.violatesSlo(harm) && 2 * harm.refusedShare() > harm.failedShare();
-    if (verdict.explains(harm, knee) || !(conditions.setsCapacity() || refuses)) {
+
+    if (verdict.explains(harm, knee)) {
       return 0;
     }
     boolean mild = knee.excess(harm) < Unloaded.OUTAGE && !knee.waits(harm, 2 * Slowness.FACTOR);
@@ -462,12 +517,11 @@ public final class CapacityLearner {
     boolean beyondTheKnee =
         mild
             && !model.trustsUtilization(conditions)
-            && conditions.setsCapacity()
             && showsCapacity(harm, conditions)
             && proof.isConclusive(model);
     model = beyondTheKnee ? proof.exceeded(model) : model;
     if (beyondTheKnee && harm.rate() > model.capacity(conditions)) {
-      curve.add(harm, knee.excess(harm), model.capacity(conditions));
+      addToTheCurve(harm, conditions);
       return lost;
     }
 
@@ -555,7 +609,8 @@ public final class CapacityLearner {
   /** Returns the count that a probe wants now; 0 without one. */
   public int probe(Probe.Situation now, Conditions conditions) {
     boolean allowed =
-        seeing(conditions).seesOverload()
+        conditions.approach() == Approach.TESTED
+            && seeing(conditions).seesOverload()
             && model.hasBegun()
             && !shortage.isOpen()
             && Double.isInfinite(model.cap().lifted(now.epochSecond()));
@@ -594,7 +649,7 @@ public final class CapacityLearner {
                 planned >= objective.ceiling()
                     ? Capacity.Basis.TYPED
                     : measured.setting(planned).isPresent() ? Capacity.Basis.MEASURED : basis(),
-                true,
+                conditions.approach() == Approach.TESTED,
                 measured,
                 model.evidence(),
                 Optional.of(drop).filter(any -> isDropped(planned, epochSecond)),
@@ -694,13 +749,28 @@ public final class CapacityLearner {
     if (failing && verdict.holds(epochSecond)) {
       return 0;
     }
+
     // Requests may have become dearer since the last window.
-    double inProgress = Math.max(Slowness.MIN_IN_PROGRESS, model.inProgress());
+    double inProgress =
+        Math.max(
+            Slowness.MIN_IN_PROGRESS,
+            conditions.approach() == Approach.TESTED
+                ? model.inProgress()
+                : model.capacity(conditions) * model.seconds());
     double rate =
         Math.min(
-            model.allowed(conditions).checkedRate(),
+            conditions.approach() == Approach.TESTED
+                ? model.allowed(conditions).checkedRate()
+                : model.capacity(conditions),
             Slowness.KNEE * inProgress / conditions.waitingSeconds());
-    return probe.replicas() > 0 ? probe.replicas() : (int) Math.ceil(load / rate);
+    // A slow dependency lowers the counted load, which returns as soon as it is fast again.
+    boolean heldBack =
+        conditions.approach() == Approach.UNTESTED
+            && verdict.holds(epochSecond)
+            && conditions.waitingSeconds() > Slowness.KNEE * conditions.usualSeconds();
+    return probe.replicas() > 0
+        ? probe.replicas()
+        : Math.max(heldBack ? verdict.harm().replicas() : 0, (int) Math.ceil(load / rate));
   }
 
   /** Tells whether a recent scale-up has not reduced the errors or the latency. */

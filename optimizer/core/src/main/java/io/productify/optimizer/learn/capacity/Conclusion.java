@@ -2,6 +2,8 @@ package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.capacity.RelievedHarm.Onset;
 import io.productify.optimizer.learn.capacity.Shortage.Losses;
+import io.productify.optimizer.learn.trial.Backoff;
+import io.productify.optimizer.learn.trial.Trial;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -73,14 +75,14 @@ final class Conclusion {
                 && !ended.trial().madeItWorse());
     if (harm.requests() == 0 || relief.requests() == 0) {
       return new Result(
-          before.followedBy(Sample.NONE, ended.newest(), known + found, Verdict.FIRST_HOLD_SECONDS),
+          before.followedBy(Sample.NONE, ended.newest(), known + found, Backoff.FIRST_SECONDS),
           known + found,
           Causes.NONE);
     }
     if (ended.trial().madeItWorse()) {
       // Such errors are not the usual ones, so the baseline learns nothing.
       return new Result(
-          before.followedBy(harm, relief, limiter(), Verdict.FIRST_HOLD_SECONDS),
+          before.followedBy(harm, relief, limiter(), Backoff.FIRST_SECONDS),
           known + found,
           causes(lacked, Math.max(0, knee.excess(harm)), false));
     }
@@ -93,7 +95,7 @@ final class Conclusion {
     boolean remains = found > 0 || knee.isDegraded(relief) || ended.trial().isIneffective();
     Sample last = found > 0 && ended.newest().refused() == 0 ? ended.harm() : ended.newest();
     return new Result(
-        remains ? before.followedBy(harm, relief, limiter(), Verdict.FIRST_HOLD_SECONDS) : before,
+        remains ? before.followedBy(harm, relief, limiter(), Backoff.FIRST_SECONDS) : before,
         known + found,
         causes(lacked || corrected, Math.max(0, knee.excess(last)), corrected));
   }
@@ -140,7 +142,7 @@ final class Conclusion {
    * At the highest count, degradation at replicas that are not saturated is left alone for a while.
    */
   private Verdict afterTheDeadline(Verdict before, boolean full) {
-    if (hasHelpedOnce() && conditions.setsCapacity()) {
+    if (hasHelpedOnce()) {
       return before;
     }
     if (!ended.hasRoom() && found == 0 && isMild(full)) {

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param patienceSeconds time in which new replicas become warm, and end a shortage
  * @param maxReplicas the highest count of the effective limits
  * @param refusalsAreOverload the cause of refusals by the policy; empty if a trial must tell
- * @param setsCapacity whether plans use the learned capacity; if not, only refusals get a trial
+ * @param approach how plans reach the allowed load
  * @param measuresRate whether the load and the count are known, and these replicas did all the work
  * @param seesOverload whether too high a rate would show
  * @param withoutLossMargin whether so few requests were lost that they ask for no margin
@@ -25,17 +25,26 @@ public record Conditions(
     int patienceSeconds,
     int maxReplicas,
     Optional<Boolean> refusalsAreOverload,
-    boolean setsCapacity,
+    Approach approach,
     boolean measuresRate,
     boolean seesOverload,
     boolean withoutLossMargin,
     boolean released,
     MeasuredCapacity measured) {
 
-  /** Time in which a queue builds up or drains, and a rate shows it. */
-  public static final int SETTLING_SECONDS = 60;
-
   private static final int LEAST_COLD_SECONDS = 180;
+
+  /** The way to the allowed load. */
+  public enum Approach {
+    /** An overload would show, so scale-down tests check each step. */
+    TESTED,
+    /**
+     * Requests may wait unseen, so there are no tests, and plans leave room below a stated rate.
+     */
+    UNTESTED,
+    /** Plans use a configured capacity as it is, until replicas are overloaded below it. */
+    CONFIGURED
+  }
 
   Conditions withoutARate() {
     return new Conditions(
@@ -45,7 +54,7 @@ public record Conditions(
         patienceSeconds,
         maxReplicas,
         refusalsAreOverload,
-        setsCapacity,
+        approach,
         false,
         seesOverload,
         withoutLossMargin,
@@ -61,7 +70,7 @@ public record Conditions(
         patienceSeconds,
         maxReplicas,
         refusalsAreOverload,
-        setsCapacity,
+        approach,
         measuresRate,
         false,
         withoutLossMargin,

@@ -1,6 +1,7 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.trial.Cap;
 
 /**
  * The consequences of overloads at an allowed rate. Immutable.

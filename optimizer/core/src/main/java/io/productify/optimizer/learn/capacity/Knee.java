@@ -159,7 +159,7 @@ record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift
    */
   double safeShare(Sample failed) {
     return objective.latency().isEmpty() && queues(failed)
-        ? ProvenRate.SAFE_UTILIZATION
+        ? Slowness.SAFE_UTILIZATION
         : Slowness.LIGHT_LOAD;
   }
 

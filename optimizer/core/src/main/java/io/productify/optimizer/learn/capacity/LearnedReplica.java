@@ -1,11 +1,14 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.capacity.Conditions.Approach;
 import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.PastCapacity;
+import io.productify.optimizer.learn.resource.HiddenPool;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.resource.Work;
+import io.productify.optimizer.learn.trial.Cap;
 import io.productify.optimizer.load.Slowness;
 import java.time.Duration;
 
@@ -73,17 +76,9 @@ record LearnedReplica(
             ReplicaLoad.NONE);
   }
 
-  /** Goes on to the time of a plan. The cap of a document without a time begins now. */
+  /** Goes on to the time of a plan. */
   LearnedReplica at(long epochSecond) {
-    if (!hasBegun()) {
-      return this;
-    }
-    LearnedReplica next = with(baseline.at(epochSecond));
-    return now() == 0 && cap().rate() > 0
-        ? next.with(
-            failures.with(
-                new Cap(cap().rate(), new Backoff(epochSecond, cap().backoff().seconds()))))
-        : next;
+    return hasBegun() ? with(baseline.at(epochSecond)) : this;
   }
 
   LearnedReplica with(Baseline other) {
@@ -198,10 +193,6 @@ record LearnedReplica(
 
   AllowedLoad allowed(Conditions conditions) {
     MeasuredCapacity resources = conditions.measured();
-    double rate =
-        stated.rate() > 0
-            ? Math.min(stated.rate(), Math.max(proven(), stated.rateAt(sureWork())))
-            : conditions.objective().ceiling();
     double idle =
         conditions.seesOverload()
             ? Math.min(
@@ -211,15 +202,41 @@ record LearnedReplica(
         new AllowedLoad(
             proven(),
             provenRate.byATest(),
-            Math.min(rate, resources.statedCapacity()),
-            Math.max(resources.earlierCapacity(), idle),
+            Math.min(statedRate(conditions), resources.statedCapacity()),
+            conditions.approach() == Approach.CONFIGURED
+                ? Double.POSITIVE_INFINITY
+                : Math.max(resources.earlierCapacity(), idle),
             Math.min(resources.highestCapacity(), cap().lifted(now())));
     return limit().isKnown() ? allowed.afterAFailure() : allowed;
   }
 
+  /** Returns the rate of the policy at the present work of a request; infinite without one. */
+  private double statedRate(Conditions conditions) {
+    if (stated.rate() == 0 || conditions.approach() == Approach.CONFIGURED) {
+      return conditions.objective().ceiling();
+    }
+    double rate = stated.rateAt(sureWork());
+    double room =
+        conditions.approach() == Approach.UNTESTED
+            ? Math.max(
+                HiddenPool.safeShare(rate * seconds()) * rate,
+                Math.min(rate, Slowness.MIN_IN_PROGRESS / seconds()))
+            : rate;
+    return Math.min(stated.rate(), Math.max(proven(), room));
+  }
+
   /** Returns the rate to plan with. What replicas have had in their first hour bounds no limit. */
   double capacity(Conditions conditions) {
-    return isNew() ? allowed(conditions).rate() : allowed(conditions).likelyRate();
+    return isNew() || conditions.approach() != Approach.TESTED
+        ? allowed(conditions).rate()
+        : allowed(conditions).likelyRate();
+  }
+
+  /** Returns the requests in progress at the allowed load. They may wait at a limit on CPU. */
+  double allowedInProgress(Conditions conditions) {
+    double rate = allowed(conditions).rate();
+    double waiting = conditions.measured().setting(rate).isPresent() ? Slowness.KNEE : stretch();
+    return rate * Math.max(waiting * seconds(), conditions.usualSeconds());
   }
 
   /**
@@ -285,9 +302,6 @@ record LearnedReplica(
    * first, utilization tells that only near the rates of the baseline.
    */
   boolean isLight(Sample window, Conditions conditions) {
-    if (!conditions.setsCapacity()) {
-      return hadRoomFor(window, conditions) || isLight(window);
-    }
 
     boolean byUtilization =
         isBoundByAResource(conditions)
@@ -300,8 +314,7 @@ record LearnedReplica(
   /** Tells whether a window has a rate that was always served, and no higher one is planned. */
   boolean hasTheUsualRate(Sample window, Conditions conditions) {
     AllowedLoad allowed = allowed(conditions);
-    return conditions.setsCapacity()
-        && !allowed.isStated()
+    return !allowed.isStated()
         && allowed.rate() <= proven()
         && window.rate() <= trusted()
         && !hasSeenTheKnee()
@@ -373,7 +386,7 @@ record LearnedReplica(
    * Slow responses are then likelier a spike than an overload.
    */
   boolean hadRoomFor(Sample sample, Conditions conditions) {
-    return conditions.setsCapacity()
+    return conditions.approach() != Approach.CONFIGURED
         ? trustsUtilization(conditions)
             && !conditions.measured().wasFullSince(sample.beginEpochSecond())
         : Double.isFinite(conditions.objective().ceiling())
@@ -460,14 +473,12 @@ record LearnedReplica(
   }
 
   LearnedReplica exchange(Checkpoint state) {
-    return new LoweredRate(state)
-        .asACap(
-            new LearnedReplica(
-                baseline.exchange(state),
-                provenRate.exchange(state),
-                stated.exchange(state.part("stated")),
-                failures.exchange(state),
-                lastServed.exchange(state, "last_served"),
-                measured));
+    return new LearnedReplica(
+        baseline.exchange(state),
+        provenRate.exchange(state),
+        stated.exchange(state.part("stated")),
+        failures.exchange(state),
+        lastServed.exchange(state, "last_served"),
+        measured);
   }
 }

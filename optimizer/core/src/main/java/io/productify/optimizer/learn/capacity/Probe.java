@@ -157,7 +157,6 @@ public record Probe(
     return Knee.SIGNIFICANT * Math.sqrt(load / RATE_SECONDS);
   }
 
-  /** The step of an earlier release has other names, so it does not go on. */
   Probe exchange(Checkpoint state) {
     return new Probe(
         (int) state.whole("step", replicas),

@@ -1,6 +1,7 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.capacity.Suspicion.Symptom;
+import io.productify.optimizer.learn.trial.Cap;
 import io.productify.optimizer.load.Slowness;
 
 /**
@@ -104,7 +105,7 @@ record Proof(Sample window, Conditions conditions, double testedRate) {
     double chosen = Math.max(testedRate, replica.capacity(conditions));
     return Math.max(
         Math.min(rate, chosen),
-        Math.min(ProvenRate.SAFE_UTILIZATION * rate, ProvenRate.MAX_RISE * chosen));
+        Math.min(Slowness.SAFE_UTILIZATION * rate, ProvenRate.MAX_RISE * chosen));
   }
 
   /**

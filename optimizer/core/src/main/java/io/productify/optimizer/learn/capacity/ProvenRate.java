@@ -21,9 +21,6 @@ record ProvenRate(ReplicaLoad load, double stretch, long sinceEpochSecond, boole
   /** One window raises the proven rate to at most this multiple of the capacity. */
   static final double MAX_RISE = 1.25;
 
-  /** A replica serves well at this share of a peak, even if that peak has filled it. */
-  static final double SAFE_UTILIZATION = 0.8;
-
   /** Adds a rate that was served well. No proof lowers an earlier one. */
   ProvenRate proving(double rate, Work request, long epochSecond, boolean inATest) {
     return new ProvenRate(load.max(ReplicaLoad.of(rate, request)), stretch, epochSecond, inATest);
@@ -43,11 +40,8 @@ record ProvenRate(ReplicaLoad load, double stretch, long sinceEpochSecond, boole
   }
 
   ProvenRate exchange(Checkpoint state) {
-    // The first stores kept only a capacity.
-    ReplicaLoad first =
-        state.has("capacity") ? new ReplicaLoad(state.number("capacity", 0), Work.UNKNOWN) : load;
     return new ProvenRate(
-        first.exchange(state),
+        load.exchange(state),
         state.number("stretch", stretch),
         state.whole("since", sinceEpochSecond),
         state.flag("by_a_test", byATest));

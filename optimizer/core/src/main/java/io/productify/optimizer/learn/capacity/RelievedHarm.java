@@ -138,7 +138,7 @@ record RelievedHarm(
     double before = replica.trusted();
     Unloaded known = replica.baseline().unloaded();
     boolean light =
-        relief.rate() <= ProvenRate.SAFE_UTILIZATION * Math.min(before, harm.rate())
+        relief.rate() <= Slowness.SAFE_UTILIZATION * Math.min(before, harm.rate())
             || knee().waits(relief, Slowness.KNEE);
     Unloaded tried = known.afterTrial(harm, relief, light, conditions.objective());
     // Errors that replicas have lessened may end with more of them, so they do not become usual.
@@ -154,8 +154,13 @@ record RelievedHarm(
                     relief));
 
     boolean holdWorkers = helped && next.seconds() > Limit.SAME_SPEED * replica.seconds();
+    // A hidden pool that has more room with the new replicas may have been full without them.
+    boolean mayHaveBeenFull =
+        !conditions.seesOverload()
+            || (conditions.approach() == Conditions.Approach.UNTESTED
+                && relief.hasMoreRoomThan(harm));
     double enough =
-        helped || !conditions.seesOverload() ? relief.rate() : Math.max(harm.rate(), relief.rate());
+        helped || mayHaveBeenFull ? relief.rate() : Math.max(harm.rate(), relief.rate());
     boolean hidden = holdWorkers && !conditions.measured().wasFullSince(harm.beginEpochSecond());
     return (holdWorkers ? next.slowerThan(replica.seconds()) : next)
         .with(hidden ? next.failures().afterSlowResponses() : next.failures())

@@ -193,7 +193,7 @@ public record Sample(
       responseSeconds
     };
     state.all(name, all);
-    double[] offered = {load > 0 ? load : all[3] * all[4], refusedShare};
+    double[] offered = {load, refusedShare};
     state.all(name + ".offered", offered);
     return new Sample(
         (long) all[0],

@@ -1,6 +1,8 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.trial.Trial;
+import io.productify.optimizer.load.Slowness;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -19,11 +21,6 @@ record Shortage(
 
   static final Shortage NONE =
       new Shortage(Trial.NONE, Sample.NONE, Sample.NONE, Sample.NONE, Sample.NONE, Losses.NONE);
-
-  /**
-   * A round gives each replica this share of the rate that filled it, so next to no request waits.
-   */
-  static final double TRIAL_LOAD_SHARE = 0.65;
 
   /**
    * The first round multiplies the count by at most this, because a dependency must take the
@@ -124,7 +121,7 @@ record Shortage(
             && !knee.queues(harm)
             && harm.slowShare() == 0
             && knee.excess(harm) < Unloaded.FEW_ERRORS;
-    double share = mild ? ProvenRate.SAFE_UTILIZATION : TRIAL_LOAD_SHARE;
+    double share = mild ? Slowness.SAFE_UTILIZATION : Slowness.LIGHT_LOAD;
     // Each worker of a full pool may hold a connection to the dependency that it waits for.
     boolean gradual = helped || conditions.measured().fillsAPool(harm.inProgress());
     double growth = Math.min(gradual ? MAX_LATER_GROWTH : MAX_GROWTH, 1 / (share * answered));
@@ -248,14 +245,13 @@ record Shortage(
     }
     return knee.unloaded().endEpochSecond() == 0
         ? conditions.coldSeconds()
-        : Conditions.SETTLING_SECONDS;
+        : Trial.SETTLING_SECONDS;
   }
 
   private Shortage judged(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
     boolean falls = sample.responseSeconds() < DRAINING * relief.responseSeconds();
     boolean settled =
-        sample.endEpochSecond() - trial.completeEpochSecond() > Conditions.SETTLING_SECONDS
-            && !falls;
+        sample.endEpochSecond() - trial.completeEpochSecond() > Trial.SETTLING_SECONDS && !falls;
     if (settled && !knee.queues(sample) && hasLostThroughput(sample, turnover, knee)) {
       return ended(Trial.Result.WORSE, sample);
     }
@@ -282,7 +278,7 @@ record Shortage(
     Trial next =
         trial.after(
             reading(pooled, harm, remainder(pooled, knee), knee),
-            lasts ? Conditions.SETTLING_SECONDS : patience,
+            lasts ? Trial.SETTLING_SECONDS : patience,
             patience);
     // Timeouts come in waves, so requests that wait are judged only by the whole round.
     if (next.isIneffective() && hasLostThroughput(pooled, turnover, knee)) {

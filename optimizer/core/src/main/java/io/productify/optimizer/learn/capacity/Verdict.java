@@ -2,6 +2,7 @@ package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
+import io.productify.optimizer.learn.trial.Backoff;
 
 /**
  * The record of an ineffective scale-up: the errors, slow responses, or refusals of a rate limiter
@@ -16,8 +17,6 @@ import io.productify.optimizer.learn.resource.MeasuredCapacity;
 record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
 
   static final Verdict NONE = new Verdict(Sample.NONE, Sample.NONE, 0, Backoff.NONE);
-
-  static final int FIRST_HOLD_SECONDS = 3600;
 
   /** The rate of a replica is clearly another from this multiple on. */
   private static final double OTHER_RATE = 1.25;
@@ -38,7 +37,8 @@ record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
     long now = after.endEpochSecond();
     boolean repeats =
         !holds(now)
-            && Math.abs(now - backoff.sinceEpochSecond() - backoff.seconds()) < FIRST_HOLD_SECONDS;
+            && Math.abs(now - backoff.sinceEpochSecond() - backoff.seconds())
+                < Backoff.FIRST_SECONDS;
     return new Verdict(
         before,
         after,

@@ -2,6 +2,7 @@ package io.productify.optimizer.learn.cpu;
 
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LocalCalendar;
+import io.productify.optimizer.learn.capacity.AllowedLoad;
 import io.productify.optimizer.learn.resource.Resource;
 import java.util.Locale;
 import java.util.OptionalDouble;
@@ -9,7 +10,7 @@ import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 
 /**
- * The cores that a warm replica should not exceed.
+ * The {@link AllowedLoad} in cores, where CPU is the load.
  *
  * @param request the cores that are 100 %
  * @param limit the cores at which a replica is full; infinite if none is known
@@ -54,14 +55,13 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
    * @param learnedCores 0 until a day is known
    */
   public static Ceiling of(Typed typed, double learnedCores, double request, double limit) {
-    Basis basis = basis(typed, learnedCores / request);
+    double assumed = request * typed.target.orElse(learnedCores > 0 ? 0 : DEFAULT_SHARE);
+    double stated = request * typed.ceiling.orElse(Double.POSITIVE_INFINITY);
     double cores =
-        basis == Basis.HISTORY
-            ? learnedCores
-            : request * typed.ceiling.orElse(typed.target.orElse(DEFAULT_SHARE));
+        new AllowedLoad(learnedCores, false, stated, assumed, Double.POSITIVE_INFINITY).rate();
     return (float) cores > (float) (LIMIT_SHARE * limit)
         ? new Ceiling(LIMIT_SHARE * limit, Basis.LIMIT, request, limit)
-        : new Ceiling(cores, basis, request, limit);
+        : new Ceiling(cores, basis(typed, learnedCores / request), request, limit);
   }
 
   private static Basis basis(Typed typed, double learnedShare) {

@@ -1,11 +1,11 @@
 package io.productify.optimizer.learn.cpu;
 
 import io.productify.optimizer.learn.Checkpoint;
-import io.productify.optimizer.learn.capacity.Allowance;
-import io.productify.optimizer.learn.capacity.Backoff;
-import io.productify.optimizer.learn.capacity.ScaleUpTest;
-import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.learn.trial.Allowance;
+import io.productify.optimizer.learn.trial.Backoff;
+import io.productify.optimizer.learn.trial.ScaleUpTest;
+import io.productify.optimizer.learn.trial.Trial;
 import java.util.Optional;
 
 /**
@@ -19,8 +19,6 @@ import java.util.Optional;
 public record Saturation(ScaleUpTest test, double triedCores, double fullCores) {
 
   public static final Saturation NONE = new Saturation(ScaleUpTest.NONE, 0, 0);
-
-  private static final int FIRST_HOLD_SECONDS = 3600;
 
   /** Below this share of the limit, a saturation has passed before the new replicas came. */
   private static final double PASSED_SHARE = 0.75;
@@ -99,7 +97,9 @@ public record Saturation(ScaleUpTest test, double triedCores, double fullCores) 
     Trial trial = test.trial();
     boolean passed =
         Math.max(use.replicas, now.allowed.running()) <= trial.from() && use.share < PASSED_SHARE;
-    Trial.Reading reading = use.reading(now.work);
+    // New replicas add to the work before they are known to serve.
+    boolean early = use.replicas <= trial.from() && now.allowed.running() > trial.from();
+    Trial.Reading reading = use.reading(early ? 0 : now.work);
     Trial next = passed ? Trial.NONE : trial.after(reading, 0, now.patienceSeconds);
     if (next.hasHelped()) {
       return new Saturation(test.with(next).resumed(), 0, triedCores);
@@ -111,7 +111,7 @@ public record Saturation(ScaleUpTest test, double triedCores, double fullCores) 
     Backoff backoff =
         ended.madeItWorse()
             ? test.backoff()
-            : test.backoff().repeated(use.epochSecond, FIRST_HOLD_SECONDS);
+            : test.backoff().repeated(use.epochSecond, Backoff.FIRST_SECONDS);
     return new Saturation(new ScaleUpTest(ended, backoff), 0, 0);
   }
 

@@ -38,9 +38,6 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
 
   private static final double BELOW_LIMIT = 0.9;
 
-  /** The share of a peak that replicas are known to serve well. */
-  private static final double BELOW_PEAK = 0.8;
-
   /** The share of the points that are peaks: half an hour a day. */
   private static final double PEAK_POINTS = 0.02;
 
@@ -153,7 +150,9 @@ public record LatencyCapacity(double requestsPerSecond, boolean isLimit, double 
      */
     LatencyCapacity withRoom() {
       double usual = fast[Math.max(MIN_FAST, (int) (PEAK_POINTS * fast.length)) - 1];
-      return new LatencyCapacity(Math.max(usual, BELOW_PEAK * fast[1]), usual > BELOW_PEAK * slow);
+      return new LatencyCapacity(
+          Math.max(usual, Slowness.SAFE_UTILIZATION * fast[1]),
+          usual > Slowness.SAFE_UTILIZATION * slow);
     }
 
     static Optional<Separation> of(double[] rates, IntPredicate counts, IntPredicate isBad) {

@@ -1,6 +1,5 @@
 package io.productify.optimizer.learn.objectives;
 
-import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.ScalingTarget;
 import java.time.Instant;
@@ -56,14 +55,6 @@ public record Objectives(
         Optional<LatencyObjective> latency,
         Optional<LearnedLatency> known,
         Instant now);
-
-    /**
-     * Reads what replicas have shown in the last week; empty until that is read. The stage never
-     * fails.
-     */
-    default CompletionStage<Optional<ShownCapacity>> shown(PastPool.Query asked, Instant now) {
-      return CompletableFuture.completedStage(Optional.empty());
-    }
 
     /**
      * Estimates a capacity from the answers or the finished items of the last days; empty if they

@@ -1,7 +1,6 @@
 package io.productify.optimizer.learn.objectives;
 
 import io.productify.optimizer.learn.objectives.LatencyCapacity.Estimate;
-import io.productify.optimizer.learn.pool.ShownCapacity;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.ObjectiveSource;
 import io.productify.optimizer.load.RefreshingCache;
@@ -39,7 +38,6 @@ public final class ObjectivesCache implements Objectives.Source {
 
   private final RefreshingCache<String, OptionalDouble> budgets;
   private final RefreshingCache<List<Object>, Optional<PastCapacity>> earlier;
-  private final RefreshingCache<List<Object>, Optional<ShownCapacity>> shown;
 
   /** What a history shows, and whether the application has requests but no histogram. */
   private record Estimated(Estimate estimate, boolean lacksHistogram, Instant at) {
@@ -86,7 +84,7 @@ public final class ObjectivesCache implements Objectives.Source {
     this.latencies =
         new RefreshingCache<>(applications, Estimated::lifetimeSeconds, source.patience());
     this.budgets = new RefreshingCache<>(applications, left -> MINUTE_SECONDS);
-    this.shown = new RefreshingCache<>(applications, found -> 6 * HOUR_SECONDS, source.patience());
+
     this.earlier = new RefreshingCache<>(applications, found -> HOUR_SECONDS, source.patience());
   }
 
@@ -129,36 +127,6 @@ public final class ObjectivesCache implements Objectives.Source {
                         TimeGrid.endingAt(now, LatencyCapacity.STEP_SECONDS, WEEK_POINTS))
                     .thenApply(history -> PastCapacity.of(history, serviceLevel, latency)))
         .thenApply(found -> found.flatMap(Function.identity()));
-  }
-
-  @Override
-  public CompletionStage<Optional<ShownCapacity>> shown(PastPool.Query asked, Instant now) {
-    TimeGrid week =
-        TimeGrid.endingAt(
-            now,
-            ShownCapacity.STEP_SECONDS,
-            WEEK_POINTS * LatencyCapacity.STEP_SECONDS / ShownCapacity.STEP_SECONDS);
-    return shown
-        .get(
-            List.of(asked.target(), asked.serviceLevel(), asked.latency()),
-            now,
-            old ->
-                source
-                    .outcomes(asked.target(), asked.latency(), week)
-                    .thenCompose(history -> refined(asked, history))
-                    .thenApply(past -> past.forRunning(asked.running())))
-        .thenApply(found -> found.flatMap(Function.identity()));
-  }
-
-  /** Reads the minutes around the peak again, in finer steps. */
-  private CompletionStage<PastPool> refined(PastPool.Query asked, UsageHistory history) {
-    PastPool past = PastPool.of(history, asked.serviceLevel(), asked.latency());
-    return past.shown()
-        .aroundThePeak(history)
-        .filter(any -> asked.latency().isEmpty())
-        .map(steps ->
-            source.outcomes(asked.target(), asked.latency(), steps).thenApply(past::refinedBy))
-        .orElseGet(() -> CompletableFuture.completedStage(past));
   }
 
   private static TimeGrid lastDays(Instant now) {

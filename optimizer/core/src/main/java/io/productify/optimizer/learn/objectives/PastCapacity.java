@@ -1,8 +1,10 @@
 package io.productify.optimizer.learn.objectives;
 
 import io.productify.optimizer.learn.latency.UsualHours;
+import io.productify.optimizer.learn.resource.HiddenPool;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.UsageHistory;
 import java.util.Optional;
 import org.apache.commons.math3.stat.StatUtils;
@@ -12,12 +14,17 @@ import org.apache.commons.math3.stat.StatUtils;
  *
  * @param newestReplicas the count at the end of that history
  * @param concurrency the requests that a replica has worked on at once; 0 if it is not known
+ * @param saturated whether its busy workers were flat at the peaks, as those of a full pool are
  */
 public record PastCapacity(
-    LatencyCapacity capacity, double newestReplicas, UsualHours hours, double concurrency) {
+    LatencyCapacity capacity,
+    double newestReplicas,
+    UsualHours hours,
+    double concurrency,
+    boolean saturated) {
 
   /** The mean count of the last minutes may lag so far behind a scale-up. */
-  static final double LAGGING = 0.75;
+  private static final double LAGGING = 0.75;
 
   /** Returns the capacity of a history; empty if it shows none. */
   public static Optional<PastCapacity> of(
@@ -30,7 +37,11 @@ public record PastCapacity(
                 .map(capacity -> {
                   PastHours past = new PastHours(history, capacity, serviceLevel);
                   return new PastCapacity(
-                      capacity, newest(counts), past.hours(), past.concurrency());
+                      capacity,
+                      newest(counts),
+                      past.hours(),
+                      past.concurrency(),
+                      HiddenPool.wasSaturated(history));
                 }));
   }
 
@@ -50,6 +61,23 @@ public record PastCapacity(
     return latency.isPresent()
         ? LatencyCapacity.of(history, serviceLevel, latency).capacity()
         : LatencyCapacity.belowKnee(history, serviceLevel);
+  }
+
+  /**
+   * Returns it with room below a peak at which full replicas may have hidden requests. Without
+   * response times, nothing shows that they were not full.
+   */
+  public PastCapacity withRoom() {
+    double workers = capacity.requestsPerSecond() * hours.medianSeconds();
+    double share = workers > 0 ? HiddenPool.safeShare(workers) : Slowness.SAFE_UTILIZATION;
+    return saturated || workers == 0
+        ? new PastCapacity(
+            new LatencyCapacity(share * capacity.requestsPerSecond(), capacity.isLimit()),
+            newestReplicas,
+            hours,
+            share * concurrency,
+            saturated)
+        : this;
   }
 
   /**

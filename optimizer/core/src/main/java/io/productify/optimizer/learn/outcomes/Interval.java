@@ -1,7 +1,7 @@
 package io.productify.optimizer.learn.outcomes;
 
 import io.productify.optimizer.learn.capacity.Sample;
-import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.learn.trial.Trial;
 
 /**
  * The requests between two plans. Rates are per second.

@@ -1,6 +1,6 @@
 package io.productify.optimizer.learn.queue;
 
-import io.productify.optimizer.learn.capacity.Conditions;
+import io.productify.optimizer.learn.trial.Trial;
 
 /**
  * The fewest workers by the backlog alone, whatever the forecast says. While items wait, no worker
@@ -23,7 +23,7 @@ public record BacklogFloor(QueueState queue, int ordered, int settled, Drops dro
   }
 
   /** A backlog that has rested for this time may be at a limit. */
-  private static final int AT_A_LIMIT_SECONDS = 2 * Conditions.SETTLING_SECONDS;
+  private static final int AT_A_LIMIT_SECONDS = 2 * Trial.SETTLING_SECONDS;
 
   private static final double UTILIZATION = 0.85;
 
@@ -48,7 +48,7 @@ public record BacklogFloor(QueueState queue, int ordered, int settled, Drops dro
   public int whileFull(int running, int reactionSeconds, boolean nearlyLate) {
     Backlog backlog = queue.backlog();
     boolean mayDrop = drops != Drops.NONE;
-    int patience = mayDrop ? Conditions.SETTLING_SECONDS : AT_A_LIMIT_SECONDS;
+    int patience = mayDrop ? Trial.SETTLING_SECONDS : AT_A_LIMIT_SECONDS;
     boolean harmless =
         !queue.partitions().broker().drops()
             && queue.partitions().waitSeconds() < queue.plannedSeconds() / 2;

@@ -1,8 +1,7 @@
 package io.productify.optimizer.learn.queue;
 
 import io.productify.optimizer.learn.Checkpoint;
-import io.productify.optimizer.learn.capacity.Backoff;
-import io.productify.optimizer.learn.capacity.WorkerCapacity;
+import io.productify.optimizer.learn.trial.Backoff;
 import java.util.Objects;
 
 /**

@@ -1,6 +1,5 @@
 package io.productify.optimizer.learn.queue;
 
-import io.productify.optimizer.learn.capacity.WorkerCapacity;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.productify.optimizer.learn.queue;
 
-import io.productify.optimizer.learn.capacity.WorkerCapacity;
 import io.productify.optimizer.load.QueueReading;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,11 +1,9 @@
 package io.productify.optimizer.learn.queue;
 
-import io.productify.optimizer.learn.capacity.Allowance;
-import io.productify.optimizer.learn.capacity.Backoff;
-import io.productify.optimizer.learn.capacity.Conditions;
-import io.productify.optimizer.learn.capacity.ScaleUpTest;
-import io.productify.optimizer.learn.capacity.Trial;
-import io.productify.optimizer.learn.capacity.WorkerCapacity;
+import io.productify.optimizer.learn.trial.Allowance;
+import io.productify.optimizer.learn.trial.Backoff;
+import io.productify.optimizer.learn.trial.ScaleUpTest;
+import io.productify.optimizer.learn.trial.Trial;
 
 /**
  * The {@link ScaleUpTest} of workers whose finished items are not counted. Its symptom is the
@@ -22,11 +20,11 @@ public record SlopeTrial(ScaleUpTest test) {
   /**
    * Returns the trial after a look at the backlog.
    *
-   * @param serving the fewest workers of the last {@link Conditions#SETTLING_SECONDS}
+   * @param serving the fewest workers of the last {@link Trial#SETTLING_SECONDS}
    */
   public SlopeTrial after(
       Backlog backlog, int serving, WorkerCapacity.Situation now, Allowance allowed) {
-    int seconds = Math.max(Conditions.SETTLING_SECONDS, backlog.stepSeconds());
+    int seconds = Math.max(Trial.SETTLING_SECONDS, backlog.stepSeconds());
     double growth = backlog.growth(seconds) / seconds;
     double waiting = Math.min(waitingAt(backlog, 0), waitingAt(backlog, -backlog.stepSeconds()));
     if (waiting <= now.ordered() || waiting + growth * now.maxWaitSeconds() / 2 <= 0) {

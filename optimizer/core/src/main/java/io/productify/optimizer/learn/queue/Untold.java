@@ -35,18 +35,15 @@ public record Untold(List<Day> days) {
             .toList());
   }
 
-  /** Release 0.3.0 has saved one sum, which becomes that of its last day. */
   Untold exchange(Checkpoint state) {
     return new Untold(
-        state.has("seconds")
-            ? List.of(new Day(state.whole("seconds", 0), state.whole("newest", 0)))
-            : state
-                .rows(
-                    "days",
-                    2,
-                    days.stream()
-                        .map(day -> new double[] {(double) day.seconds, (double) day.epochSecond}))
-                .map(row -> new Day((long) row[0], (long) row[1]))
-                .toList());
+        state
+            .rows(
+                "days",
+                2,
+                days.stream()
+                    .map(day -> new double[] {(double) day.seconds, (double) day.epochSecond}))
+            .map(row -> new Day((long) row[0], (long) row[1]))
+            .toList());
   }
 }

@@ -2,16 +2,15 @@ package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
-import io.productify.optimizer.learn.capacity.Contention;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
 import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.outcomes.Abandonment;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
-import io.productify.optimizer.learn.pool.trial.LearnedPool;
 import io.productify.optimizer.learn.queue.LearnedQueue;
 import io.productify.optimizer.learn.resource.LearnedDemands;
+import io.productify.optimizer.learn.trial.Contention;
 import io.productify.optimizer.plan.safety.Rollback;
 import io.productify.optimizer.plan.safety.SafetyState;
 import io.productify.optimizer.plan.safety.VanishedLoad;
@@ -24,7 +23,6 @@ import java.util.Objects;
  *
  * @param recalled whether the history was asked for a capacity
  * @param shed not saved
- * @param slowResponses not saved
  */
 public record Learned(
     Intervals intervals,
@@ -35,9 +33,7 @@ public record Learned(
     Abandonment abandonment,
     ShedLoad shed,
     SafetyState safety,
-    SlowResponses.Memory slowResponses,
     LearnedCpu cpu,
-    LearnedPool pool,
     LearnedDemands demands) {
 
   /** Before the first request. */
@@ -51,12 +47,10 @@ public record Learned(
           Abandonment.UNKNOWN,
           ShedLoad.NONE,
           SafetyState.NONE,
-          SlowResponses.Memory.NONE,
           LearnedCpu.NONE,
-          LearnedPool.NONE,
           LearnedDemands.NONE);
 
-  /** A document without this line has version 1. */
+  /** The adapters convert documents of earlier versions before they are loaded. */
   private static final String VERSION = "replica.version";
 
   private static final int CURRENT_VERSION = 3;
@@ -71,7 +65,7 @@ public record Learned(
   }
 
   boolean mayRecall(Instant now) {
-    long first = intervals.firstEpochSecond();
+    long first = Math.max(intervals.firstEpochSecond(), capacity.approachEpochSecond());
     return !recalled && (first == 0 || now.getEpochSecond() - first < RECALL_SECONDS);
   }
 
@@ -85,85 +79,25 @@ public record Learned(
 
   public Learned with(SafetyState next) {
     return new Learned(
-        intervals,
-        startup,
-        capacity,
-        recalled,
-        queue,
-        abandonment,
-        shed,
-        next,
-        slowResponses,
-        cpu,
-        pool,
-        demands);
+        intervals, startup, capacity, recalled, queue, abandonment, shed, next, cpu, demands);
   }
 
   Learned with(LearnedCpu next) {
     return new Learned(
-        intervals,
-        startup,
-        capacity,
-        recalled,
-        queue,
-        abandonment,
-        shed,
-        safety,
-        slowResponses,
-        next,
-        pool,
-        demands);
+        intervals, startup, capacity, recalled, queue, abandonment, shed, safety, next, demands);
   }
 
   Learned with(LearnedDemands next) {
     return new Learned(
-        intervals,
-        startup,
-        capacity,
-        recalled,
-        queue,
-        abandonment,
-        shed,
-        safety,
-        slowResponses,
-        cpu,
-        pool,
-        next);
-  }
-
-  Learned with(SlowResponses.Memory next) {
-    return new Learned(
-        intervals,
-        startup,
-        capacity,
-        recalled,
-        queue,
-        abandonment,
-        shed,
-        safety,
-        next,
-        cpu,
-        pool,
-        demands);
+        intervals, startup, capacity, recalled, queue, abandonment, shed, safety, cpu, next);
   }
 
   Learned with(Intervals read, StartupTime started, LearnedQueue next) {
     return new Learned(
-        read,
-        started,
-        capacity,
-        recalled,
-        next,
-        abandonment,
-        shed,
-        safety,
-        slowResponses,
-        cpu,
-        pool,
-        demands);
+        read, started, capacity, recalled, next, abandonment, shed, safety, cpu, demands);
   }
 
-  Learned with(NewestInterval newest, LearnedPool next) {
+  Learned with(NewestInterval newest) {
     return new Learned(
         newest.intervals(),
         newest.startup(),
@@ -173,26 +107,13 @@ public record Learned(
         newest.abandonment(),
         shed,
         safety,
-        slowResponses,
         cpu,
-        next,
         demands);
   }
 
   public Learned with(StartupTime started, CapacityLearner next) {
     return new Learned(
-        intervals,
-        started,
-        next,
-        recalled,
-        queue,
-        abandonment,
-        shed,
-        safety,
-        slowResponses,
-        cpu,
-        pool,
-        demands);
+        intervals, started, next, recalled, queue, abandonment, shed, safety, cpu, demands);
   }
 
   /** Returns a number that changes whenever the state is worth saving again. */
@@ -208,7 +129,6 @@ public record Learned(
         safety.deaths().revision(),
         safety.contention().hold(),
         safety.contention().trial().to(),
-        pool.revision(),
         cpu.revision(),
         demands.revision());
   }
@@ -222,9 +142,7 @@ public record Learned(
     if (safety.contention().hold().seconds() > 0) {
       safety.contention().exchange(document.part("safety.contention"));
     }
-    if (!pool.equals(NONE.pool)) {
-      pool.exchange(document.part("pool"));
-    }
+
     if (cpu.revision() != NONE.cpu.revision()) {
       cpu.exchange(document.part("cpu"));
     }
@@ -252,12 +170,7 @@ public record Learned(
   public Learned load(Checkpoint document) {
     CapacityLearner stored = new CapacityLearner();
     stored.exchange(document.part("replica"));
-    if (!document.has(VERSION)) {
-      stored.migrate(document);
-    }
-    if (document.whole(VERSION, 1) < CURRENT_VERSION) {
-      stored.leaveRoom(document.part("replica"));
-    }
+
     return new Learned(
         intervals.load(document),
         new StartupTime(List.of(), startup.order(), startup.slow())
@@ -275,9 +188,7 @@ public record Learned(
             Contention.NONE.exchange(document.part("safety.contention")),
             safety.utilization(),
             safety.established()),
-        slowResponses,
         NONE.cpu.exchange(document.part("cpu")),
-        NONE.pool.exchange(document.part("pool")),
         NONE.demands.exchange(document.part("resources")));
   }
 }

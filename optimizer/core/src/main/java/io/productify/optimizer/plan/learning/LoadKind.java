@@ -11,18 +11,14 @@ import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /**
  * The kind of an application's load: requests, the items of a queue, CPU, or the tokens of model
  * servers. {@link #of} is the only place that tells them apart. A kind says what to read, and turns
  * that into a {@link Lesson}, whose {@link Need} sizes and explains the count.
  */
-public sealed interface LoadKind
-    permits UncountedRequests, CountedRequests, InsideRequests, QueueItems, UsedCpu, ModelRequests {
+public sealed interface LoadKind permits ServiceRequests, QueueItems, UsedCpu, ModelRequests {
 
   static LoadKind of(PlanningContext context, MetricsSource source, Learned learned) {
     PlanningParameters parameters = context.parameters();
@@ -35,13 +31,10 @@ public sealed interface LoadKind
     if (parameters.maxWaitSeconds().isPresent() && source.isQueue(context.target())) {
       return new QueueItems(context, learned);
     }
-    if (parameters.serviceLevel() == 0 || !source.countsErrors(context.target())) {
-      return new UncountedRequests(context, learned);
-    }
-    CountedRequests counted = new CountedRequests(context, learned);
-    return parameters.seesOverload().orElseGet(() -> source.seesOverload(context.target()))
-        ? counted
-        : new InsideRequests(counted);
+    boolean countsErrors = parameters.serviceLevel() > 0 && source.countsErrors(context.target());
+    boolean seesWaiting =
+        parameters.seesOverload().orElseGet(() -> source.seesOverload(context.target()));
+    return new ServiceRequests(context, learned, countsErrors, seesWaiting || !countsErrors);
   }
 
   /** Returns the question for the outcomes that are read with the load; empty if there are none. */
@@ -67,9 +60,9 @@ public sealed interface LoadKind
   /** Tells whether it finds the capacity of a replica, so that size and history need not. */
   boolean findsCapacity();
 
-  /** Returns the startup time that it has learned; empty if it learns none, or has not yet. */
-  default OptionalInt startupSeconds() {
-    return OptionalInt.empty();
+  /** Tells whether its series show when new replicas serve. */
+  default boolean learnsStartupTime() {
+    return true;
   }
 
   /**
@@ -81,7 +74,6 @@ public sealed interface LoadKind
   /**
    * The further sources of a request.
    *
-   * @param cpuPercent reads the mean processor use of the replicas
    * @param resources the series of {@link #cpu} and {@link #resources}
    * @param budgetLeft whether the lack of replicas has left some of the error budget
    * @param lossMargin whether lost requests ask for a margin
@@ -89,7 +81,6 @@ public sealed interface LoadKind
   record Sources(
       MetricsSource metrics,
       Objectives.Source histories,
-      Supplier<CompletionStage<OptionalDouble>> cpuPercent,
       CompletionStage<ResourceReadings> resources,
       boolean budgetLeft,
       boolean lossMargin) {
@@ -111,11 +102,7 @@ public sealed interface LoadKind
   @FunctionalInterface
   interface Evidence {
 
-    /**
-     * Learns from it.
-     *
-     * @param context with the learned startup time
-     */
-    Lesson learn(PlanningContext context, Fleet fleet, MeasuredLoad load);
+    /** Learns from it. */
+    Lesson learn(Fleet fleet, MeasuredLoad load);
   }
 }

@@ -25,7 +25,6 @@ import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.DoubleUnaryOperator;
@@ -46,15 +45,10 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
     return true;
   }
 
-  @Override
-  public OptionalInt startupSeconds() {
-    return learned.startup().learnedSeconds();
-  }
-
   /** A span that nobody has read stays uncounted. */
   @Override
   public Optional<Outcomes.Query> outcomes() {
-    return new CountedRequests(asked, learned)
+    return new ServiceRequests(asked, learned, true, true)
         .outcomes()
         .map(query ->
             new Outcomes.Query(
@@ -81,27 +75,26 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
     NewestInterval.Source source =
         new NewestInterval.Source(
             window,
-            new CountedRequests(asked, learned).usableOutcomes(reading),
+            new ServiceRequests(asked, learned, true, true).usableOutcomes(reading),
             times.baselineSeconds(),
             0);
-    return CompletableFuture.completedStage((context, fleet, load) -> {
+    return CompletableFuture.completedStage((fleet, load) -> {
       Lesson lesson =
           lesson(
-              new Read(context, fleet, window, NewestInterval.of(context, learned, source)),
+              new Read(fleet, window, NewestInterval.of(asked, learned, source)),
               load,
               reading.blindSpots());
       MeasuredLoad tokens = lesson.need().work(load);
-      return new ScaleUps(context, fleet, learned.safety())
+      return new ScaleUps(asked, fleet, learned.safety())
           .checked(
               lesson,
               UtilizationGuard.Reading.of(
                   tokens.latest(), lesson.need().perReplica().orElseThrow()))
-          .withFloorsOfTheLoad(context, fleet.withAtLeastOne(), tokens, Double.POSITIVE_INFINITY);
+          .withFloorsOfTheLoad(asked, fleet.withAtLeastOne(), tokens, Double.POSITIVE_INFINITY);
     });
   }
 
-  private record Read(
-      PlanningContext context, Fleet fleet, MetricsWindow window, NewestInterval newest) {
+  private record Read(Fleet fleet, MetricsWindow window, NewestInterval newest) {
     Optional<SlowShare> late() {
       return newest.outcomes().flatMap(Outcomes::slow);
     }
@@ -145,7 +138,7 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
                         seen.all,
                         seen.late)))
             .orElse(measured);
-    PlanningParameters parameters = read.context.parameters();
+    PlanningParameters parameters = asked.parameters();
     Optional<ModelCapacity> capacity =
         replica.flatMap(mean ->
             ModelCapacity.of(
@@ -168,11 +161,11 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
             servers.warmHitRate(),
             parameters.spareReplicas(),
             read.window);
-    int standing = read.context.standing(read.fleet);
+    int standing = asked.standing(read.fleet);
     boolean stale = read.window.median(Series.COMPUTED_TOKENS, 1).isEmpty();
     return new Lesson(
         learned
-            .with(read.newest, learned.pool())
+            .with(read.newest)
             .with(
                 learned
                     .demands()

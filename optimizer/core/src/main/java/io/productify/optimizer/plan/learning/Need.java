@@ -13,7 +13,7 @@ import io.productify.optimizer.plan.reason.Sized;
 import java.util.Optional;
 
 /** The way in which the count follows from a forecast, for one kind of load. */
-public sealed interface Need permits RequestNeed, PoolNeed, QueueNeed, CpuNeed, ModelNeed {
+public sealed interface Need permits RequestNeed, QueueNeed, CpuNeed, ModelNeed {
 
   /** Returns the load that a replica serves; empty if its policy or size must tell. */
   Optional<Double> perReplica();

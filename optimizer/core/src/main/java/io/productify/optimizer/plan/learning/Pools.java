@@ -1,6 +1,5 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.pool.PoolWindow;
 import io.productify.optimizer.learn.resource.Queueing;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.ResourceUse;
@@ -31,6 +30,11 @@ record Pools(
 
   /** A limit is judged by the use of so many points. */
   private static final int POINTS = 20;
+
+  /** More replicas do not help one that is far slower than the others. */
+  private static final double MAX_IMBALANCE = 1.6;
+
+  private static final int IMBALANCE_SECONDS = 600;
 
   static String keyOf(ResourceUse pool) {
     return pool.holdsRequests() ? WORKERS : pool.name();
@@ -97,6 +101,7 @@ record Pools(
 
   /** Returns the work of the busiest replica, as a multiple of the mean. */
   double imbalance() {
-    return PoolWindow.imbalance(load);
+    int points = Math.max(1, IMBALANCE_SECONDS / load.grid().stepSeconds());
+    return Math.clamp(load.median(Series.IMBALANCE, points).orElse(1.0), 1, MAX_IMBALANCE);
   }
 }

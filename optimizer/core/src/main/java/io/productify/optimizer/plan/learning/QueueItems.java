@@ -9,7 +9,6 @@ import io.productify.optimizer.plan.request.PlanningContext;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 
 /** The items of a queue. {@link QueueLearning} learns from their backlog. */
@@ -18,11 +17,6 @@ record QueueItems(PlanningContext asked, Learned learned) implements LoadKind {
   @Override
   public boolean findsCapacity() {
     return true;
-  }
-
-  @Override
-  public OptionalInt startupSeconds() {
-    return learned.startup().learnedSeconds();
   }
 
   /** Reads back to the arrival of the first item that is not booked yet. */
@@ -44,9 +38,8 @@ record QueueItems(PlanningContext asked, Learned learned) implements LoadKind {
                 sources.budgetLeft(),
                 arrivals.window().quality(),
                 arrivals.blindSpots()))
-        .thenApply(read ->
-            (context, fleet, load) ->
-                new QueueLearning(context, learned, read).lesson(fleet, load));
+        .thenApply(
+            read -> (fleet, load) -> new QueueLearning(asked, learned, read).lesson(fleet, load));
   }
 
   /**

@@ -1,11 +1,8 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.forecast.MeasuredLoad;
-import io.productify.optimizer.learn.capacity.Backoff;
 import io.productify.optimizer.learn.capacity.Capacity;
-import io.productify.optimizer.learn.capacity.Conditions;
 import io.productify.optimizer.learn.capacity.StartupTime;
-import io.productify.optimizer.learn.capacity.WorkerCapacity;
 import io.productify.optimizer.learn.headroom.Booking;
 import io.productify.optimizer.learn.headroom.Measurement;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
@@ -19,6 +16,9 @@ import io.productify.optimizer.learn.queue.QueuePlan;
 import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.learn.queue.SlopeTrial;
 import io.productify.optimizer.learn.queue.Untold;
+import io.productify.optimizer.learn.queue.WorkerCapacity;
+import io.productify.optimizer.learn.trial.Backoff;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.QueueReading;
@@ -135,7 +135,7 @@ final class QueueLearning {
     Intervals next = intervals(seconds, startup.serving(running, Outcomes.Replicas.UNKNOWN));
     WorkerCapacity.Situation situation = situation(next.serving(), seconds, fleet);
     learn(next.serving().since(end - seconds), seconds, situation);
-    int settled = useful(next.serving().since(end - Conditions.SETTLING_SECONDS).fewest());
+    int settled = useful(next.serving().since(end - Trial.SETTLING_SECONDS).fewest());
     ScaleUps scaleUps = new ScaleUps(context, fleet, learned.safety());
     SlopeTrial slope =
         isCounted
@@ -236,7 +236,7 @@ final class QueueLearning {
         !context.request().reported().observed() && running > fleet.limits().min(),
         items.budgetLeft(),
         maxWaitSeconds,
-        Conditions.SETTLING_SECONDS + timing.startupSeconds());
+        Trial.SETTLING_SECONDS + timing.startupSeconds());
   }
 
   private void learn(ServingReplicas serving, int seconds, WorkerCapacity.Situation situation) {

@@ -1,8 +1,7 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.forecast.ForecastTask;
-import io.productify.optimizer.learn.capacity.Conditions;
-import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.cpu.ExpensiveHours;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
@@ -11,14 +10,18 @@ import io.productify.optimizer.learn.outcomes.Interval;
 import io.productify.optimizer.learn.outcomes.ServingReplicas;
 import io.productify.optimizer.learn.outcomes.WindowMeans;
 import io.productify.optimizer.learn.resource.DemandEstimate;
+import io.productify.optimizer.learn.resource.HiddenPool;
 import io.productify.optimizer.learn.resource.LearnedDemands;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.learn.resource.Usage;
 import io.productify.optimizer.learn.resource.Work;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.MetricsWindow;
+import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.engine.Fleet;
@@ -47,13 +50,15 @@ final class ReplicaResources {
   /** For this time new replicas may be slow by themselves, and more of them would be too. */
   private static final int COLD_SECONDS = 180;
 
+  /** A cold replica may take so many usual response times longer. */
+  private static final double COLD_SLOWDOWN = 6;
+
   /** A request for a plan, with the history of its load. */
   record Asked(PlanningContext context, Fleet fleet, ForecastTask.Past past) {}
 
   /**
    * The requests that the resources are compared with.
    *
-   * @param seesWaiting whether their response times include the wait for a worker
    * @param inflated whether many of them may take no work
    * @param unrelieved whether they are slow, and more replicas did not help
    * @param died whether a replica has just died
@@ -62,7 +67,7 @@ final class ReplicaResources {
       MetricsWindow window,
       ResponseTimes times,
       NewestInterval newest,
-      boolean seesWaiting,
+      ServiceRequests kind,
       boolean inflated,
       boolean unrelieved,
       boolean died) {}
@@ -77,6 +82,8 @@ final class ReplicaResources {
   private final List<ResourceUse> pooled;
   private final long end;
   private final LearnedCpu before;
+  private final boolean isPoolHidden;
+  private final boolean isFlat;
   private final Saturation.Snapshot fullest;
   private final Saturation saturation;
   private final LearnedDemands demands;
@@ -101,13 +108,27 @@ final class ReplicaResources {
             series.exported(),
             parameters.concurrencyPerReplica(),
             since(LAG_SECONDS).fewest(),
-            requests.seesWaiting);
+            requests.kind.seesWaiting());
     this.pooled =
-        parameters.learnsCapacity()
+        requests.kind.findsCapacity()
             ? pools.all().stream().filter(pool -> used(pool) >= 0).toList()
             : List.of();
     this.before = learned.cpu();
-    this.fullest = fullest();
+    // A pool whose series are missing for some minutes is still known.
+    this.isPoolHidden =
+        !requests.kind.seesWaiting()
+            && pooled.stream().noneMatch(ResourceUse::holdsRequests)
+            && learned.demands().of(Pools.WORKERS).demand().isEmpty();
+    Optional<HiddenPool> hidden =
+        Optional.of(requests.window)
+            .filter(any -> isPoolHidden)
+            .map(window -> new HiddenPool(window, sampleSeconds()));
+    this.isFlat = hidden.filter(pool -> pool.isSaturated(asked.fleet.running())).isPresent();
+    this.fullest =
+        fullest(
+            hidden
+                .map(pool -> busyWorkers(learned.capacity().fullWorkers(pool.noise())))
+                .or(this::slowness));
     double answers =
         interval().map(each -> each.requests() - each.bad()).orElse(times().requestsPerSecond());
     Saturation known =
@@ -129,9 +150,7 @@ final class ReplicaResources {
 
   static Saturation.Situation situation(ScaleUps scaleUps, double work) {
     return new Saturation.Situation(
-        work,
-        scaleUps.allowance(),
-        Conditions.SETTLING_SECONDS + scaleUps.context().startupSeconds());
+        work, scaleUps.allowance(), Trial.SETTLING_SECONDS + scaleUps.context().startupSeconds());
   }
 
   private ResponseTimes times() {
@@ -149,14 +168,80 @@ final class ReplicaResources {
   /**
    * A proxy sees the queue of a full pool, so only that of the replicas' own counter is watched.
    */
-  private Saturation.Snapshot fullest() {
-    Saturation.Snapshot ofCpu = scaleUps.use(cpu);
-    return pooled.stream()
-        .filter(any -> !requests.seesWaiting)
-        .map(pool ->
-            new Saturation.Snapshot(
-                pool.name(), end, since(LAG_SECONDS).fewest(), lasting(pool), 0))
-        .reduce(ofCpu, (one, other) -> other.share() >= one.share() ? other : one);
+  private Saturation.Snapshot fullest(Optional<Double> hiddenShare) {
+    return Stream.concat(
+            pooled.stream()
+                .filter(any -> !requests.kind.seesWaiting())
+                .map(pool -> use(pool.name(), lasting(pool))),
+            hiddenShare.stream().map(share -> use("busy workers", share)))
+        .reduce(scaleUps.use(cpu), (one, other) -> other.share() >= one.share() ? other : one);
+  }
+
+  private Saturation.Snapshot use(String resource, double share) {
+    return new Saturation.Snapshot(resource, end, since(LAG_SECONDS).fewest(), share, 0);
+  }
+
+  /** Where no errors are counted, replicas look full while their requests mostly wait. */
+  private Optional<Double> slowness() {
+    boolean busy =
+        wasFull()
+            || times().requestsPerSecond() * times().seconds()
+                >= Slowness.MIN_IN_PROGRESS * asked.fleet.running();
+    return Optional.of(
+            busy
+                ? Resource.FULL * warmSeconds() / (Slowness.FACTOR * times().baselineSeconds())
+                : 0)
+        .filter(_ -> !requests.kind.countsErrors());
+  }
+
+  /** Cold replicas are slow by themselves, and more of them would be too, so they begin no test. */
+  private double warmSeconds() {
+    double started =
+        wasFull()
+            ? 0
+            : requests
+                .newest
+                .intervals()
+                .serving()
+                .startedShare(asked.fleet.running(), end, COLD_SECONDS);
+    return Math.max(
+        Math.min(times().baselineSeconds(), times().seconds()),
+        times().seconds() / (1 + COLD_SLOWDOWN * started));
+  }
+
+  private int sampleSeconds() {
+    return Math.min(
+        Trial.SETTLING_SECONDS,
+        requests.newest.outcomes().map(Outcomes::spanSeconds).orElse(0) / 2);
+  }
+
+  /**
+   * Returns the utilization of a pool of unknown size, by Little's law.
+   *
+   * @param full the busy workers at which a replica looks full
+   */
+  private double busyWorkers(double full) {
+    WindowMeans means = new WindowMeans(requests.window);
+    double load =
+        Math.min(means.of(Series.REQUEST_RATE, Trial.SETTLING_SECONDS / 2), means.newestLoad());
+    int replicas = Math.max(1, Math.max(asked.fleet.running(), since(LAG_SECONDS).most()));
+    return Math.max(isFlat ? 1 : 0, Resource.FULL * load * warmSeconds() / replicas / full);
+  }
+
+  /** Tells whether requests may wait in front of a pool whose size is not known. */
+  boolean isPoolHidden() {
+    return isPoolHidden;
+  }
+
+  /** Lets the learner follow the test against a full resource. */
+  void tell(CapacityLearner learner) {
+    if (saturation.test().isOpen() && !before.saturation().test().isOpen()) {
+      learner.clearVerdict(end);
+    }
+    learner.follow(
+        saturation.test().trial(),
+        isFlat,
+        interval().map(Interval::reading).orElse(Trial.Reading.NONE).throughput());
   }
 
   /**
@@ -165,8 +250,7 @@ final class ReplicaResources {
    * those that wait for a database end in waves.
    */
   private double lasting(ResourceUse pool) {
-    boolean wasFull =
-        before.saturation().test().isOpen() || before.saturation().test().isPaused(end);
+    boolean wasFull = wasFull();
     int replicas =
         wasFull
             ? since(LAG_SECONDS).fewest()
@@ -179,6 +263,10 @@ final class ReplicaResources {
             / Math.max(1, replicas)
             / pool.limit();
     return share > 0 ? share : 0;
+  }
+
+  private boolean wasFull() {
+    return before.saturation().test().isOpen() || before.saturation().test().isPaused(end);
   }
 
   private double[] newest(double[] points, int seconds) {
@@ -233,7 +321,7 @@ final class ReplicaResources {
   }
 
   private double used(ResourceUse pool) {
-    return mean(pool.busy(), Conditions.SETTLING_SECONDS);
+    return mean(pool.busy(), Trial.SETTLING_SECONDS);
   }
 
   private ResourceLimits limits() {
@@ -242,7 +330,7 @@ final class ReplicaResources {
         demands,
         new ResourceLimits.Cpu(cpu, request(), saturation.limit(cpu)),
         times().baselineSeconds(),
-        requests.seesWaiting);
+        requests.kind.seesWaiting());
   }
 
   MeasuredCapacity capacity() {
@@ -261,7 +349,7 @@ final class ReplicaResources {
             demands.of(CPU).steadyPerRequest(),
             demands.of(Pools.WORKERS).steadyPerRequest(),
             request() > 0 ? 1 / request() : 0),
-        requests.seesWaiting ? openSeconds() : 0);
+        requests.kind.seesWaiting() ? openSeconds() : 0);
   }
 
   /**
@@ -333,7 +421,7 @@ final class ReplicaResources {
   int expensiveReplicas(double usualRate) {
     PlanningContext context = asked.context;
     int ahead =
-        Conditions.SETTLING_SECONDS
+        Trial.SETTLING_SECONDS
             + context.startupSeconds()
             + context.time().plannedSeconds()
             + context.request().reported().orderIntervalSeconds();
@@ -357,11 +445,6 @@ final class ReplicaResources {
         : (int) Math.ceil(asked.fleet.running() * cpu.limitShare() / cpu.highestShare());
   }
 
-  /** Tells whether a trial against a full resource has begun in this plan. */
-  boolean hasJustFilled() {
-    return saturation.test().isOpen() && !before.saturation().test().isOpen();
-  }
-
   /** Returns the round against a full resource if it has made things worse, and else another. */
   Trial worseOr(Trial other) {
     boolean collapsed = interval().filter(each -> Trial.mostFail(each.badShare())).isPresent();
@@ -372,7 +455,7 @@ final class ReplicaResources {
 
   /** Tells whether replicas may count fewer requests than come. */
   boolean hidesRequests() {
-    return !requests.seesWaiting && saturation.hidesLoad(fullest);
+    return !requests.kind.seesWaiting() && saturation.hidesLoad(fullest);
   }
 
   /** Returns a state with what was learned of the resources. */
@@ -408,7 +491,7 @@ final class ReplicaResources {
                     CpuReason.besideRequests(cores, unit(), cpu.usable(request()), cpuFactor()))
                 .findAny(),
             CpuReason.ofTheBusiest(cpu),
-            saturation.remark(fullest))
+            saturation.remark(fullest).filter(_ -> requests.kind.countsErrors()))
         .flatMap(Optional::stream);
   }
 

@@ -5,10 +5,10 @@ import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.Causes;
 import io.productify.optimizer.learn.capacity.Conditions;
+import io.productify.optimizer.learn.capacity.Conditions.Approach;
 import io.productify.optimizer.learn.capacity.Objective;
 import io.productify.optimizer.learn.capacity.Probe;
 import io.productify.optimizer.learn.capacity.Sample;
-import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.capacity.Turnover;
 import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.learn.headroom.Measurement;
@@ -18,6 +18,7 @@ import io.productify.optimizer.learn.outcomes.ServingReplicas;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
 import io.productify.optimizer.learn.outcomes.WindowMeans;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Outcomes;
@@ -35,7 +36,6 @@ import io.productify.optimizer.plan.safety.Rollback;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /**
@@ -55,30 +55,31 @@ final class RequestLearning {
   /** A release has replaced at least this share of the replicas. */
   private static final double RELEASED_SHARE = 0.5;
 
+  /** A full pool shows within this time. */
+  private static final int RECENT_SECONDS = 300;
+
   /**
    * All that was read.
    *
    * @param window the load without the refused requests
    * @param outcomes empty if they could not be read
-   * @param cpuPercent empty if it was not needed, or not read
    * @param earlier the capacity by the history, if it was asked for and has come
    * @param recalls whether it was asked for
-   * @param seesWaiting false if the replicas count their own requests
    */
   record Read(
       MetricsWindow window,
       Optional<Outcomes> outcomes,
       ResponseTimes times,
-      OptionalDouble cpuPercent,
       Optional<PastCapacity> earlier,
       boolean recalls,
       boolean withoutLossMargin,
-      boolean seesWaiting,
       List<String> blindSpots) {}
 
   private final PlanningContext context;
   private final PlanningParameters parameters;
   private final Fleet fleet;
+  private final ServiceRequests kind;
+  private final boolean learns;
   private final Learned learned;
   private final Read read;
   private final WindowMeans means;
@@ -92,11 +93,13 @@ final class RequestLearning {
   private final long end;
 
   RequestLearning(
-      ReplicaResources.Asked asked, Learned learned, Read read, ResourceReadings series) {
+      ReplicaResources.Asked asked, ServiceRequests kind, Read read, ResourceReadings series) {
     this.context = asked.context();
     this.parameters = context.parameters();
     this.fleet = asked.fleet();
-    this.learned = learned;
+    this.kind = kind;
+    this.learns = kind.findsCapacity();
+    this.learned = kind.learned();
     this.scaleUps = new ScaleUps(context, fleet, learned.safety());
     this.read = read;
     this.means = new WindowMeans(read.window);
@@ -111,11 +114,14 @@ final class RequestLearning {
                 read.window,
                 read.outcomes,
                 read.times.baselineSeconds(),
-                conditions(false, MeasuredCapacity.NONE).coldSeconds()));
+                conditions(false, Approach.TESTED, MeasuredCapacity.NONE).coldSeconds()));
 
     this.survival =
-        Survival.of(context, fleet, learned.safety(), new Survival.Read(read.window, series.cpu()));
-    Objective objective = conditions(false, MeasuredCapacity.NONE).objective();
+        kind.countsErrors()
+            ? Survival.of(
+                context, fleet, learned.safety(), new Survival.Read(read.window, series.cpu()))
+            : Survival.NONE;
+    Objective objective = objective();
     this.resources =
         new ReplicaResources(
             asked,
@@ -125,30 +131,42 @@ final class RequestLearning {
                 read.window,
                 read.times,
                 newest,
-                read.seesWaiting,
+                kind,
                 learner.isLoadInflated() || isShared(),
                 read.times.areSlow() && learner.wasScaleUpIneffective(objective, end),
                 survival.hasADeathSince(learned.safety())));
     this.conditions =
         conditions(
             newest.requests().filter(known -> known.most() > 0).isPresent() && !isShared(),
+            approach(),
             resources.capacity());
   }
 
-  private Conditions conditions(boolean measuresRate, MeasuredCapacity measured) {
+  private Approach approach() {
+    if (!learns) {
+      return Approach.CONFIGURED;
+    }
+    return resources.isPoolHidden() ? Approach.UNTESTED : Approach.TESTED;
+  }
+
+  private Objective objective() {
+    return new Objective(
+        parameters.serviceLevel(),
+        parameters.latency().filter(any -> kind.countsErrors()),
+        parameters.serviceLevelWindowDays(),
+        read.times.capacity());
+  }
+
+  private Conditions conditions(
+      boolean measuresRate, Approach approach, MeasuredCapacity measured) {
     return new Conditions(
-        new Objective(
-            parameters.serviceLevel(),
-            parameters.latency(),
-            parameters.serviceLevelWindowDays(),
-            read.times.capacity()),
+        objective(),
         read.times.baselineSeconds(),
         read.times.seconds(),
-        Conditions.SETTLING_SECONDS
-            + parameters.startupDelaySteps() * context.horizon().stepSeconds(),
+        Trial.SETTLING_SECONDS + parameters.startupDelaySteps() * context.horizon().stepSeconds(),
         scaleUps.allowance().most(),
         parameters.refusalsAreOverload(),
-        parameters.learnsCapacity(),
+        approach,
         measuresRate,
         missingBound().isEmpty(),
         read.withoutLossMargin,
@@ -181,6 +199,7 @@ final class RequestLearning {
     Optional<Interval> judged =
         newest
             .requests()
+            .filter(any -> kind.countsErrors())
             .map(counted -> counted.withRefused(causes.shedShare() * counted.refused()));
     ShedLoad shed =
         learner.knowsARateLimiter() && !learned.capacity().knowsARateLimiter()
@@ -193,11 +212,9 @@ final class RequestLearning {
     int expensive = resources.expensiveReplicas(learner.usualRate(conditions.objective()));
     Rollback rollback = rollback(judged, causes, expensive > 0);
     int knownGood = rollback.floor(assists() ? learner.withoutInflation(load) : load, end);
-    SlowResponses.Finding slow = slowResponses();
+
     int probe = probe(load, Math.max(knownGood, survival.deaths().floor(load, end)));
-    int tried =
-        learner.trialReplicas(
-            parameters.learnsCapacity() ? Math.max(load, means.newestLoad()) : 0, conditions);
+    int tried = learner.trialReplicas(learns ? Math.max(load, means.newestLoad()) : 0, conditions);
     Lesson lesson =
         new Lesson(
                 resources.addedTo(
@@ -205,14 +222,13 @@ final class RequestLearning {
                         newest.intervals(),
                         newest.startup(),
                         learner,
-                        learned.recalled() || read.earlier.isPresent(),
+                        (learned.recalled() && learner.approachEpochSecond() != end)
+                            || read.earlier.isPresent(),
                         learned.queue(),
                         newest.abandonment(),
                         shed,
                         learned.safety().with(rollback),
-                        slow.next(),
                         learned.cpu(),
-                        learned.pool(),
                         learned.demands())),
                 new RequestNeed(
                     parameters,
@@ -228,68 +244,95 @@ final class RequestLearning {
                         + 1
                         + (conditions.patienceSeconds() + context.leadSeconds(learned.startup()))
                             / context.horizon().stepSeconds(),
-                    Optional.of(resources.hidesRequests()).filter(any -> !read.seesWaiting)),
+                    Optional.of(resources.hidesRequests()).filter(any -> !kind.seesWaiting())),
                 Stream.concat(
                         Stream.of(
                             Floor.ofATrial(scaleUps.floor(tried)),
-                            Floor.ofTheProvenRate(
-                                parameters.learnsCapacity()
-                                    ? Math.min(
-                                        learner.keptReplicas(load, conditions, end),
-                                        context.standing(fleet))
-                                    : 0),
-                            Floor.ofSlowResponses(slow.minReplicas()),
+                            ofTheCapacity(load),
                             Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
                             Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))),
                         resources.floors().stream())
                     .toList(),
                 ((tried > 0 && read.times.areSlow()) || resources.hidesRequests()
                         ? DataQuality.SATURATED
-                        : slow.quality())
+                        : DataQuality.COMPLETE)
                     .and(learner.isLoadInflated() ? DataQuality.INCIDENT : DataQuality.COMPLETE)
                     .and(newest.staleness(read.window)),
                 Optional.of(
-                    new Measurement(
-                        new Bookkeeping(
-                                context,
-                                read.window,
-                                newest,
-                                learned.intervals(),
-                                fleet.limits().ceiling())
-                            .of(
-                                judged,
-                                causes,
-                                capacity
-                                    .map(Capacity::requestsPerSecond)
-                                    .orElse(read.times.capacity()),
-                                parameters.refusalsAreOverload().orElse(learner.limited() == 0)),
-                        capacity.map(Capacity::badShare),
-                        false,
-                        usedShare(capacity),
-                        rate -> capacity.map(known -> known.withFixedUse(rate)).orElse(rate),
-                        parameters.latency())),
+                        new Measurement(
+                            new Bookkeeping(
+                                    context,
+                                    read.window,
+                                    newest,
+                                    learned.intervals(),
+                                    fleet.limits().ceiling())
+                                .of(
+                                    judged,
+                                    causes,
+                                    capacity
+                                        .map(Capacity::requestsPerSecond)
+                                        .orElse(read.times.capacity()),
+                                    parameters
+                                        .refusalsAreOverload()
+                                        .orElse(learner.limited() == 0)),
+                            capacity.map(Capacity::badShare),
+                            false,
+                            usedShare(capacity),
+                            rate -> capacity.map(known -> known.withFixedUse(rate)).orElse(rate),
+                            parameters.latency()))
+                    .filter(any -> kind.countsErrors()),
                 new Lesson.Remarks(
-                    note(tried).or(slow::note),
+                    note(tried),
                     sentences(),
                     read.blindSpots,
                     learner.limited(),
-                    incident(tried, knownGood)
-                        .or(() -> slow.incident(read.times))
-                        .or(resources::incident)))
+                    incident(tried, knownGood).or(resources::incident)))
             .with(survival);
     double allowed =
         learner
             .allowed(conditions)
-            .filter(any -> parameters.learnsCapacity())
+            .filter(any -> learns)
             .map(AllowedLoad::rate)
             .orElse(read.times.capacity());
     return scaleUps.addedTo(
         scaleUps.checked(
             lesson,
             resources.reading(learner.withoutInflation(means.newestLoad()), allowed, tried > 0)),
-        resources.worseOr(parameters.learnsCapacity() ? learner.concluded() : slow.trial()),
+        resources.worseOr(learner.concluded()),
         newest.requests().map(Interval::reading).orElse(Trial.Reading.NONE),
         learner.hasCollapsed());
+  }
+
+  /**
+   * Returns the replicas that the evidence keeps. The counted load falls when a hidden pool
+   * shrinks, so no count follows it before that would show, or falls by over a third at a time.
+   */
+  private Floor ofTheCapacity(double load) {
+    double recent =
+        learner.withoutInflation(
+            Math.max(load, means.peak(Trial.SETTLING_SECONDS, RECENT_SECONDS, 0)));
+    int standing = context.standing(fleet);
+    return switch (conditions.approach()) {
+      case TESTED ->
+          Floor.ofTheProvenRate(Math.min(standing, learner.keptReplicas(load, conditions, end)));
+      case UNTESTED -> {
+        int lately = newest.intervals().serving().since(end - conditions.coldSeconds()).most();
+        yield Floor.ofRecentWork(
+            Math.min(
+                standing, Math.max(2 * lately / 3, learner.keptReplicas(recent, conditions, end))));
+      }
+      case CONFIGURED -> {
+        double rate =
+            learner
+                .allowed(conditions)
+                .map(AllowedLoad::rate)
+                .filter(lowered -> lowered < read.times.capacity())
+                .orElse(Double.POSITIVE_INFINITY);
+        int needed =
+            (int) Math.max(Math.ceil(load / rate), Math.min(standing, Math.ceil(recent / rate)));
+        yield Floor.ofSlowResponses(scaleUps.floor(needed));
+      }
+    };
   }
 
   private double usedShare(Optional<Capacity> capacity) {
@@ -315,11 +358,13 @@ final class RequestLearning {
     if (newest.requests().isPresent() && sample.isEmpty()) {
       learner.observeNoRequest();
     }
-    read.earlier.ifPresent(
-        read.recalls ? earlier -> learner.recall(earlier, conditions, end) : learner::recallHours);
-    if (resources.hasJustFilled()) {
-      learner.clearVerdict(end);
-    }
+    read.earlier
+        .map(past -> resources.isPoolHidden() ? past.withRoom() : past)
+        .ifPresent(
+            read.recalls
+                ? earlier -> learner.recall(earlier, conditions, end)
+                : learner::recallHours);
+    resources.tell(learner);
     learner.follow(learned.safety().contention(), end);
     Causes causes = learner.expire(end, learned.intervals().pauseSeconds(), conditions);
     causes =
@@ -350,18 +395,20 @@ final class RequestLearning {
    * Returns a load with the noise of the last minutes, which the same replicas will have served.
    */
   private double recently(double load) {
-    return Math.min(
-        Math.max(load, means.peak()) + Probe.chance(load) / 2,
-        (1 + Margin.LEAST_WHILE_LEARNING) * load);
+    return resources.isPoolHidden()
+        ? Math.max(load, means.peak(Trial.SETTLING_SECONDS, RECENT_SECONDS, 0))
+        : Math.min(
+            Math.max(load, means.peak()) + Probe.chance(load) / 2,
+            (1 + Margin.LEAST_WHILE_LEARNING) * load);
   }
 
   private Turnover turnover(int seconds, int fewest) {
     ServingReplicas serving = newest.intervals().serving();
     // A count is seen at the end of a long step, and has served none of its requests if it rose.
-    int replicas = seconds < Conditions.SETTLING_SECONDS ? running : fewest;
+    int replicas = seconds < Trial.SETTLING_SECONDS ? running : fewest;
     return new Turnover(
         serving.startedShare(replicas, end, conditions.coldSeconds()),
-        serving.stoppedShare(end, Math.max(seconds, Conditions.SETTLING_SECONDS)),
+        serving.stoppedShare(end, Math.max(seconds, Trial.SETTLING_SECONDS)),
         serving.wereRolledOut(end, conditions.coldSeconds()),
         serving.rollout().seconds());
   }
@@ -374,19 +421,7 @@ final class RequestLearning {
         conditions,
         end);
     double most = survival.deaths().cap().at(end);
-    return begun.capacity(conditions, most, end).filter(any -> parameters.learnsCapacity());
-  }
-
-  /** The response time decides only where the capacity is not learned. */
-  private SlowResponses.Finding slowResponses() {
-    return parameters.learnsCapacity()
-        ? new SlowResponses.Finding(
-            Optional.empty(), 0, DataQuality.COMPLETE, learned.slowResponses())
-        : new SlowResponses(
-                context,
-                learner.hasRoom() ? read.times.withoutSpike() : read.times,
-                learned.slowResponses())
-            .judge(scaleUps, read.cpuPercent);
+    return begun.capacity(conditions, most, end).filter(any -> learns);
   }
 
   /**
@@ -394,7 +429,7 @@ final class RequestLearning {
    * nobody would follow it, or if it could not be undone.
    */
   private int probe(double load, int knownGood) {
-    if (!parameters.learnsCapacity()) {
+    if (!learns) {
       return 0;
     }
     PlanRequest.Reported reported = context.request().reported();
@@ -435,9 +470,7 @@ final class RequestLearning {
    */
   private Rollback rollback(Optional<Interval> judged, Causes causes, boolean expectsWork) {
     Rollback before =
-        causes.corrected() && parameters.learnsCapacity()
-            ? learned.rollback().released()
-            : learned.rollback();
+        causes.corrected() && learns ? learned.rollback().released() : learned.rollback();
     int span = newest.outcomes().map(Outcomes::spanSeconds).orElse(0);
     return judged
         .map(each ->
@@ -458,7 +491,7 @@ final class RequestLearning {
                         : 0,
                     running + context.request().counts().pending(),
                     parameters.serviceLevel(),
-                    parameters.learnsCapacity())))
+                    learns)))
         .orElse(before);
   }
 
@@ -529,11 +562,22 @@ final class RequestLearning {
                         "a canary serves a part of the requests, which count as load and not for the capacity")
                     .filter(any -> isShared()),
                 missingBound(),
+                Optional.of(read.times)
+                    .filter(times ->
+                        !kind.countsErrors()
+                            && Slowness.FACTOR * times.seconds() < times.baselineSeconds())
+                    .map(times ->
+                        times.comparison()
+                            + ": planned with "
+                            + ResponseTimes.millis(times.baselineSeconds())),
                 Optional.of(
                         "the history does not show a capacity: it needs an hour of load with the counts of replicas")
                     .filter(any -> read.recalls && read.earlier.isEmpty()))
             .flatMap(Optional::stream);
-    return Stream.of(ofRequests, resources.sentences(), resources.unusedSettings())
+    return Stream.of(
+            ofRequests,
+            resources.sentences(),
+            resources.unusedSettings().filter(any -> kind.countsErrors()))
         .flatMap(each -> each)
         .toList();
   }

@@ -43,10 +43,6 @@ public record RequestNeed(
   /** A headroom up to this multiple of the recent peak is no sign of a rise. */
   private static final double USUAL_HEADROOM = 1.25;
 
-  static RequestNeed unlearned(PlanningParameters parameters) {
-    return new RequestNeed(parameters, Optional.empty(), 0, 0, 0, true, false, 1, Optional.empty());
-  }
-
   @Override
   public Optional<Double> perReplica() {
     return capacity.map(Capacity::requestsPerSecond);
@@ -129,6 +125,13 @@ public record RequestNeed(
 
   @Override
   public String explain(Sized plan) {
-    return RequestReason.of(plan, capacity);
+    boolean untested =
+        capacity
+            .filter(known -> !known.probed() && known.basis() != Capacity.Basis.MEASURED)
+            .isPresent();
+    return RequestReason.of(plan, capacity)
+        + (untested
+            ? "; this counter cannot show waiting requests, so there are no scale-down tests"
+            : "");
   }
 }

@@ -26,11 +26,6 @@ public record ResponseTimes(
         capacity);
   }
 
-  ResponseTimes withoutSpike() {
-    return new ResponseTimes(
-        Math.min(seconds, baselineSeconds), baselineSeconds, requestsPerSecond, capacity);
-  }
-
   boolean areSlow() {
     return seconds > Slowness.FACTOR * baselineSeconds;
   }

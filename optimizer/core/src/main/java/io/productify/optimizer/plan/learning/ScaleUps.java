@@ -1,9 +1,9 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.capacity.Allowance;
-import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.cpu.Saturation;
+import io.productify.optimizer.learn.trial.Allowance;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.safety.Floor;

@@ -1,7 +1,7 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.capacity.Conditions;
 import io.productify.optimizer.learn.outcomes.WindowMeans;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.plan.engine.Fleet;
@@ -19,6 +19,8 @@ import java.util.Optional;
  * Applies the rules that keep replicas alive to one plan: {@link Deaths} and {@link MemoryByRate}.
  */
 record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
+
+  static final Survival NONE = new Survival(Deaths.NONE, MemoryByRate.NONE, List.of());
 
   /**
    * The input of these rules.
@@ -41,7 +43,7 @@ record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
 
   private static boolean hasRecently(MetricsWindow window, Series series) {
     double[] values = window.column(series).orElse(new double[0]);
-    int points = Math.max(1, Conditions.SETTLING_SECONDS / window.grid().stepSeconds());
+    int points = Math.max(1, Trial.SETTLING_SECONDS / window.grid().stepSeconds());
     return Arrays.stream(values).skip(Math.max(0, values.length - points)).anyMatch(one -> one > 0);
   }
 
@@ -49,7 +51,7 @@ record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
     long now = context.now().getEpochSecond();
     PlanRequest.Reported reported = context.request().reported();
     WindowMeans means = new WindowMeans(read.load);
-    double load = means.of(Series.REQUEST_RATE, Conditions.SETTLING_SECONDS);
+    double load = means.of(Series.REQUEST_RATE, Trial.SETTLING_SECONDS);
     boolean restarted =
         read.replicas.flatMap(window -> window.median(Series.RESTARTS, 1)).orElse(0.0) > 0;
     Deaths deaths =

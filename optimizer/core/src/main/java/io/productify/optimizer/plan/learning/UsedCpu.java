@@ -25,7 +25,6 @@ import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -39,11 +38,6 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   @Override
   public boolean findsCapacity() {
     return true;
-  }
-
-  @Override
-  public OptionalInt startupSeconds() {
-    return learned.startup().learnedSeconds();
   }
 
   /** The window knows of missing replicas, so it needs no reporters. */
@@ -62,10 +56,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   }
 
   private CpuWindow cpu(MetricsWindow window) {
-    return new CpuWindow(
-        window,
-        asked.request().counts().current(),
-        Math.max(asked.startupSeconds(), startupSeconds().orElse(0)));
+    return new CpuWindow(window, asked.request().counts().current(), asked.startupSeconds());
   }
 
   /** Fails with {@code InvalidCapacityException} if the replicas have no CPU request. */
@@ -78,11 +69,11 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             .or(() -> reading.allocation().map(Allocation::cores))
             .filter(cores -> cores > 0)
             .orElseThrow(this::withoutARequest);
-    return CompletableFuture.completedStage((context, fleet, load) ->
-        lesson(new Read(context, fleet, load, cpu, request))
+    return CompletableFuture.completedStage((fleet, load) ->
+        lesson(new Read(fleet, load, cpu, request))
             .with(
                 Survival.of(
-                    context,
+                    asked,
                     fleet,
                     learned.safety(),
                     new Survival.Read(reading.window(), Optional.of(reading.window())))));
@@ -103,18 +94,17 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   /**
    * @param request the cores of a replica
    */
-  private record Read(
-      PlanningContext context, Fleet fleet, MeasuredLoad load, CpuWindow cpu, double request) {}
+  private record Read(Fleet fleet, MeasuredLoad load, CpuWindow cpu, double request) {}
 
   private Lesson lesson(Read read) {
-    PlanningParameters parameters = read.context.parameters();
+    PlanningParameters parameters = asked.parameters();
     LearnedCpu known = learned.cpu();
-    ScaleUps scaleUps = new ScaleUps(read.context, read.fleet, learned.safety());
+    ScaleUps scaleUps = new ScaleUps(asked, read.fleet, learned.safety());
     Saturation.Snapshot use = scaleUps.use(read.cpu);
     double work = use.cores() * use.replicas();
     Saturation saturation =
         known.saturation().after(use, ReplicaResources.situation(scaleUps, work));
-    boolean observed = read.context.request().reported().observed();
+    boolean observed = asked.request().reported().observed();
     double request = read.cpu.usable(read.request);
     // Plans keep replicas below the ceiling, so their history would lower it day by day.
     double ran =
@@ -143,7 +133,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             new CpuFigures(unit, read.load.latest(), read.cpu.warmCores(), idle, ceiling));
     Lesson lesson =
         new Lesson(
-            learned.with(startup(read.context, read.cpu), learned.capacity()).with(next),
+            learned.with(startup(read.cpu), learned.capacity()).with(next),
             need,
             floors(read, next, scaleUps),
             saturation.hidesLoad(use) ? DataQuality.SATURATED : DataQuality.COMPLETE,
@@ -164,7 +154,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             use.reading(work),
             false)
         .withFloorsOfTheLoad(
-            read.context, need.limited(read.fleet), need.work(read.load), Double.POSITIVE_INFINITY);
+            asked, need.limited(read.fleet), need.work(read.load), Double.POSITIVE_INFINITY);
   }
 
   /** No count brings replicas below a ceiling that their idle use exceeds. */
@@ -188,18 +178,17 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
         tests);
   }
 
-  private StartupTime startup(PlanningContext context, CpuWindow cpu) {
+  private StartupTime startup(CpuWindow cpu) {
     return learned
         .startup()
-        .after(
-            context.request().counts().current(), cpu.ready(), context.now().getEpochSecond(), 0);
+        .after(asked.request().counts().current(), cpu.ready(), asked.now().getEpochSecond(), 0);
   }
 
-  private static List<Floor> floors(Read read, LearnedCpu next, ScaleUps scaleUps) {
+  private List<Floor> floors(Read read, LearnedCpu next, ScaleUps scaleUps) {
     Fleet fleet = read.fleet;
     Saturation.Snapshot use = Saturation.Snapshot.of(read.cpu);
     int full = next.saturation().hidesLoad(use) ? fleet.withPending() : 0;
-    PlanningParameters parameters = read.context.parameters();
+    PlanningParameters parameters = asked.parameters();
     boolean guessed =
         parameters.maxCpuShare().isEmpty()
             && parameters.targetCpuShare().isEmpty()

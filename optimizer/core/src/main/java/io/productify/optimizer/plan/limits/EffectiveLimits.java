@@ -2,9 +2,8 @@ package io.productify.optimizer.plan.limits;
 
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.engine.policy.Limits;
-import io.productify.optimizer.plan.request.Pause;
 import io.productify.optimizer.plan.request.PlanRequest;
-import java.time.Instant;
+import io.productify.optimizer.plan.safety.PauseGuard;
 import java.util.Optional;
 
 /**
@@ -14,18 +13,14 @@ import java.util.Optional;
  * @param scheduled lowest and highest count that calendar, schedule and a reset count ask for; 0
  *     for none
  * @param fleet the replicas, with the limits that follow from both
- * @param standing the count that runs, is ordered or is to be restored; a pause begins from it
+ * @param pause begins from the count that runs, is ordered or is to be restored
  */
-public record EffectiveLimits(PlanRequest request, Limits scheduled, Fleet fleet, int standing) {
+public record EffectiveLimits(
+    PlanRequest request, Limits scheduled, Fleet fleet, PauseGuard pause) {
 
   /** Returns the fleet for the learners, which try no count that a pause would not allow. */
-  public Fleet during(Pause pause, Instant now) {
-    int min = pause.allowed(standing, fleet.limits().min(), now);
-    int max = pause.allowed(standing, fleet.limits().ceiling(), now);
-    return pause.text(now).isEmpty()
-        ? fleet
-        : new Fleet(
-            fleet.running(), fleet.pending(), new Limits(min, Math.max(1, max)), fleet.ramp());
+  public Fleet reachable() {
+    return pause.narrowed(fleet);
   }
 
   /**

@@ -6,6 +6,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.Stage;
+import io.productify.optimizer.plan.safety.PauseGuard;
 import java.util.function.Function;
 
 /**
@@ -36,6 +37,9 @@ public record LimitsResolver(Function<String, LocalCalendar> calendars, PolicyRe
         request,
         scheduled,
         new Fleet(counts.current(), counts.pending(), limits, context.parameters().ramp()),
-        policy.clamp(Math.max(restored, counts.current() + counts.pending())));
+        new PauseGuard(
+            context.parameters().pause(),
+            policy.clamp(Math.max(restored, counts.current() + counts.pending())),
+            context.now()));
   }
 }

@@ -51,10 +51,7 @@ public final class RequestReason {
             .map(queue -> queueWork(queue, plan.firstStep(), problem.replica().capacity()))
             .orElse("")
         + replicas(plan.count(), capacity(problem))
-        + capacity
-            .map(
-                learned -> learned.probed() ? learned(learned, load, plan.timed()) : shown(learned))
-            .orElse("")
+        + capacity.map(learned -> learned(learned, load, plan.timed())).orElse("")
         + (problem.replica().guessed() ? GUESS : "")
         + (plan.withinLatency() ? " within latency_ms" : "")
         + problem
@@ -172,19 +169,6 @@ public final class RequestReason {
 
   private static String measured(Capacity capacity) {
     return " (measured: %s)".formatted(utilization(capacity).orElseThrow());
-  }
-
-  private static String shown(Capacity capacity) {
-    double peak = capacity.evidence().provenRate();
-    return switch (capacity.basis()) {
-      case TYPED -> "";
-      case MEASURED -> measured(capacity);
-      case LIMIT -> " (replicas have died at a higher rate)";
-      case LOWER_BOUND, GUESS ->
-          peak > capacity.requestsPerSecond()
-              ? " (with room below the %s that one has shown)".formatted(plain(peak))
-              : " (no more is known to be safe)";
-    };
   }
 
   /** Says what a learned capacity rests on. A release is named only if replicas were replaced. */

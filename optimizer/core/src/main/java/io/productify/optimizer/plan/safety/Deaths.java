@@ -1,8 +1,9 @@
 package io.productify.optimizer.plan.safety;
 
 import io.productify.optimizer.learn.Checkpoint;
-import io.productify.optimizer.learn.capacity.Backoff;
-import io.productify.optimizer.learn.capacity.Cap;
+import io.productify.optimizer.learn.trial.Backoff;
+import io.productify.optimizer.learn.trial.Cap;
+import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.plan.safety.KnownGoodCounts.Count;
 import java.util.List;
 import java.util.Objects;
@@ -48,9 +49,6 @@ public record Deaths(
 
   /** Deaths with a shorter gap may have one cause. */
   private static final int RECURRING_SECONDS = 3600;
-
-  /** A cap is at most this share of the deadly rate, unless replicas have survived more. */
-  private static final double SAFE_SHARE = 0.8;
 
   /**
    * The state of the replicas at one plan.
@@ -166,7 +164,8 @@ public record Deaths(
       return ofAnotherCause(at);
     }
     double safe = Math.max(survived, last.load() / Math.max(1, before));
-    double limit = Math.max(survived, Math.min(SAFE_SHARE * deadly, (safe + deadly) / 2));
+    double limit =
+        Math.max(survived, Math.min(Slowness.SAFE_UTILIZATION * deadly, (safe + deadly) / 2));
     // A second death at a rate that was survived is no chance, so that rate must be earned again.
     return new Deaths(
         seen,
@@ -177,14 +176,6 @@ public record Deaths(
         cap,
         untried ? limit : since.isEmpty() ? suspected : 0,
         Backoff.NONE);
-  }
-
-  /**
-   * Tells whether another replica has died since an earlier state, and none has outlived a watch.
-   */
-  public boolean goOnSince(Deaths earlier) {
-    long gap = diedEpochSecond - earlier.diedEpochSecond;
-    return earlier.survived == 0 && gap > ORDER_SECONDS / 2 && gap <= WATCH_SECONDS;
   }
 
   /** Notes the lowest count of an answer. */

@@ -116,14 +116,6 @@ public record Floor(int replicas, Correction.Kind kind, Cause cause, String reas
     return new Floor(replicas, Correction.Kind.REMOVAL, Cause.MEMORY);
   }
 
-  public static Floor ofFullReplicas(int replicas) {
-    return new Floor(
-        replicas,
-        Correction.Kind.SLOW_ANSWERS,
-        Cause.TRIAL,
-        "replicas look full, and may hide waiting requests");
-  }
-
   public static Floor ofRecentWork(int replicas) {
     return new Floor(replicas, Correction.Kind.REMOVAL, Cause.RECENT_WORK);
   }

@@ -1,6 +1,8 @@
 package io.productify.optimizer.plan.safety;
 
 import io.productify.control.Floors;
+import io.productify.optimizer.plan.engine.Fleet;
+import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.Pause;
 import io.productify.optimizer.plan.safety.SafePlan.Correction;
 import java.time.Instant;
@@ -13,6 +15,16 @@ import java.util.stream.IntStream;
  * @param standing the count that runs or is ordered, within {@code min} and {@code max}
  */
 public record PauseGuard(Pause pause, int standing, Instant now) {
+
+  /** Returns the replicas with the limits that the pause leaves them. */
+  public Fleet narrowed(Fleet fleet) {
+    int min = pause.allowed(standing, fleet.limits().min(), now);
+    int max = pause.allowed(standing, fleet.limits().ceiling(), now);
+    return pause.text(now).isEmpty()
+        ? fleet
+        : new Fleet(
+            fleet.running(), fleet.pending(), new Limits(min, Math.max(1, max)), fleet.ramp());
+  }
 
   /** Each step follows the one before it, because a caller may follow them without a new plan. */
   public SafePlan apply(SafePlan safe) {

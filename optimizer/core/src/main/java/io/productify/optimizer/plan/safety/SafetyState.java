@@ -1,6 +1,6 @@
 package io.productify.optimizer.plan.safety;
 
-import io.productify.optimizer.learn.capacity.Contention;
+import io.productify.optimizer.learn.trial.Contention;
 
 /**
  * What the safety rules know of an application, whatever is learned of its capacity.

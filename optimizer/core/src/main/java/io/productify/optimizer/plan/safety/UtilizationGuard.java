@@ -1,11 +1,11 @@
 package io.productify.optimizer.plan.safety;
 
-import io.productify.optimizer.learn.capacity.Allowance;
-import io.productify.optimizer.learn.capacity.Conditions;
-import io.productify.optimizer.learn.capacity.ScaleUpTest;
-import io.productify.optimizer.learn.capacity.Trial;
 import io.productify.optimizer.learn.outcomes.ServingReplicas;
 import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.learn.trial.Allowance;
+import io.productify.optimizer.learn.trial.Backoff;
+import io.productify.optimizer.learn.trial.ScaleUpTest;
+import io.productify.optimizer.learn.trial.Trial;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,12 +35,10 @@ public record UtilizationGuard(ServingReplicas counts, ScaleUpTest test, int cal
   private static final double TOLERANCE = 1.1;
 
   /** A use shows a new count within this time. */
-  private static final int LAG_SECONDS = Conditions.SETTLING_SECONDS;
+  private static final int LAG_SECONDS = Trial.SETTLING_SECONDS;
 
   /** A replica that has run for this time serves, even if no series shows it. */
   private static final int SILENT_SECONDS = 240;
-
-  private static final int FIRST_PAUSE_SECONDS = 3600;
 
   /**
    * One resource of a warm replica, in cores or slots.
@@ -127,7 +125,7 @@ public record UtilizationGuard(ServingReplicas counts, ScaleUpTest test, int cal
           judged.to() < doubled
               ? test.with(new Trial(newest, doubled))
               : new ScaleUpTest(
-                  judged, test.backoff().repeated(now.epochSecond, FIRST_PAUSE_SECONDS)),
+                  judged, test.backoff().repeated(now.epochSecond, Backoff.FIRST_SECONDS)),
           before);
     }
     int wanted = Math.min(now.allowed.most(), replicas(settled * use.lasting, use.ceiling));

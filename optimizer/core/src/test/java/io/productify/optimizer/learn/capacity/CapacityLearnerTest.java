@@ -45,7 +45,7 @@ class CapacityLearnerTest {
         90,
         20,
         Optional.empty(),
-        true,
+        Conditions.Approach.TESTED,
         measuresRate,
         true,
         true,
@@ -388,59 +388,6 @@ class CapacityLearnerTest {
     assertThat(learner.trialReplicas(0, conditions())).isEqualTo(replicas);
   }
 
-  /** The lines are in the form in which version 0.2 has saved them. */
-  @Test
-  void theRateLimiterOfADocumentOfVersion1NeedsNoNewTrial() {
-    play(12, 8, 750, 0);
-    learner.migrate(
-        Checkpoint.read(
-            "outcomes.refused.limiter.at 999000\noutcomes.refused.limiter.refused.mean 300"));
-
-    assertThat(play(4, 8, 750, 300)).isZero();
-    assertThat(learner.trialReplicas(0, conditions())).isZero();
-  }
-
-  @Test
-  void itsWaitingRefusalsAreBookedWhenTheirTrialHasHelped() {
-    play(12, 8, 750, 0);
-    learner.migrate(
-        Checkpoint.read("outcomes.refused.waiting %d 30 800 8 8 0.1 800 0 0 200".formatted(now)));
-
-    assertThat(learner.trialReplicas(0, conditions())).isEqualTo(13);
-    assertThat(play(12, 13, 1000, 0)).isCloseTo(30 * 200, within(1.0));
-  }
-
-  @Test
-  void itsShortageInDoubtLowersTheCapacity() {
-    Checkpoint document =
-        Checkpoint.read(
-            """
-            replica.unloaded 999000 120 60000 10 50 0 0 0.1
-            replica.concurrency_limit 5
-            replica.highest_rate 90
-            replica.capacity 95
-            replica.doubt.proven_rate 90
-            """);
-    learner.exchange(document.part("replica"));
-    learner.migrate(document);
-
-    assertThat(capacity()).isCloseTo(50, within(0.01));
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @CsvSource({"probe.since 998000, 72", "limit.rate 100, 72", "stretch 1.4, 72", "stretch 1, 90"})
-  void aRateOfVersion2GetsRoomIfItMayBeNearSaturation(String line, double rate) {
-    Checkpoint state =
-        Checkpoint.read(
-            "unloaded 999000 120 60000 10 50 0 0 0.1\nconcurrency_limit 9\nhighest_rate 90\ncapacity 99\n"
-                + line);
-
-    learner.exchange(state);
-    learner.leaveRoom(state);
-
-    assertThat(capacity()).isCloseTo(rate, within(0.01));
-  }
-
   @Test
   void aLearnerWithoutEarlierHoursTakesTheirNoiseFromAHistoryAndKeepsItsCapacity() {
     tried(12, 8, 0, 0.1);
@@ -452,7 +399,7 @@ class CapacityLearnerTest {
             LongStream.rangeClosed(1, 3)
                 .mapToObj(ago -> new UsualHours.Hour(now / 3600 - ago, 0.1, 12, new Noise(0, 3, 0)))
                 .toList());
-    learner.recallHours(new PastCapacity(new LatencyCapacity(10, true), 8, spiky, 0));
+    learner.recallHours(new PastCapacity(new LatencyCapacity(10, true), 8, spiky, 0, false));
 
     assertThat(learner.lacksHours()).isFalse();
     assertThat(tried(8, 8, 0, 0.3)).isZero();

@@ -36,7 +36,7 @@ class LearnedReplicaTest {
         120,
         100,
         Optional.empty(),
-        true,
+        Conditions.Approach.TESTED,
         true,
         true,
         true,
@@ -188,26 +188,6 @@ class LearnedReplicaTest {
     play("waits " + minutes);
 
     assertThat(replica.hasFreeRequests(next(100, 10, 160, 0))).isEqualTo(free);
-  }
-
-  @Test
-  void aRateThatAnEarlierReleaseHasLoweredBecomesACap() {
-    replica =
-        LearnedReplica.NONE
-            .exchange(
-                Checkpoint.read(
-                    """
-                    unloaded 999000 120 24000 20 5 0 0 0.25
-                    concurrency_limit 1.75
-                    highest_rate 7
-                    former_rate 14
-                    capacity 7
-                    """))
-            .at(1_700_000_000);
-
-    assertThat(replica.capacity(conditions)).isEqualTo(7);
-    play("restarts; waits 50");
-    assertThat(replica.capacity(conditions)).isEqualTo(14);
   }
 
   @Test

@@ -222,7 +222,8 @@ class LatencyCapacityTest {
 
   @Test
   void aHistoryThatHasCountedTwoCollectorsTellsNothingAboutTenReplicas() {
-    PastCapacity past = new PastCapacity(new LatencyCapacity(500, false), 2, UsualHours.NONE, 0);
+    PastCapacity past =
+        new PastCapacity(new LatencyCapacity(500, false), 2, UsualHours.NONE, 0, false);
 
     assertThat(past.forRunning(10)).isEmpty();
     assertThat(past.forRunning(2)).contains(past);

@@ -3,8 +3,7 @@ package io.productify.optimizer.learn.queue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.learn.Checkpoint;
-import io.productify.optimizer.learn.capacity.Backoff;
-import io.productify.optimizer.learn.capacity.WorkerCapacity;
+import io.productify.optimizer.learn.trial.Backoff;
 import org.junit.jupiter.api.Test;
 
 class LearnedQueueTest {
@@ -42,13 +41,5 @@ class LearnedQueueTest {
     }
 
     assertThat(untold.seconds()).isEqualTo(7 * 300);
-  }
-
-  @Test
-  void theUntoldSumOfAnEarlierReleaseIsForgottenAWindowAfterItsEnd() {
-    Untold untold = Untold.NONE.exchange(Checkpoint.read("seconds 90\nnewest 2000"));
-
-    assertThat(untold.plus(0, 2999, 1000).seconds()).isEqualTo(90);
-    assertThat(untold.plus(0, 3000, 1000).seconds()).isZero();
   }
 }

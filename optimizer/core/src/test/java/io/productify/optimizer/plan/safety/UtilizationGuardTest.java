@@ -2,7 +2,7 @@ package io.productify.optimizer.plan.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.optimizer.learn.capacity.Allowance;
+import io.productify.optimizer.learn.trial.Allowance;
 import io.productify.optimizer.plan.safety.UtilizationGuard.Reading;
 import io.productify.optimizer.plan.safety.UtilizationGuard.Situation;
 import io.productify.optimizer.plan.safety.UtilizationGuard.Tests;

@@ -1,8 +1,8 @@
 package io.productify.optimizer.api.plan;
 
 import io.productify.optimizer.pipeline.Decision;
-import io.productify.optimizer.pipeline.OverloadedException;
 import io.productify.optimizer.pipeline.PlanningDispatcher;
+import io.productify.optimizer.plan.request.OverloadedException;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;

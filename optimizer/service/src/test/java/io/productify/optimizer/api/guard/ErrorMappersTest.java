@@ -3,7 +3,7 @@ package io.productify.optimizer.api.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.productify.optimizer.pipeline.OverloadedException;
+import io.productify.optimizer.plan.request.OverloadedException;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import java.lang.reflect.Proxy;
 import java.util.Map;

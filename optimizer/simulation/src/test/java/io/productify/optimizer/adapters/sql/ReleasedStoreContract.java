@@ -193,7 +193,8 @@ abstract class ReleasedStoreContract {
   @Test
   void withoutSightADocumentOpensWholeAndItsCapacityIsNotUsed() {
     String document =
-        new String(ReleasedStore.bytes("382c7073", "learned.txt"), StandardCharsets.UTF_8);
+        OldDocuments.converted(
+            new String(ReleasedStore.bytes("382c7073", "learned.txt"), StandardCharsets.UTF_8));
     Decision inside =
         firstDecision(new Scenario().service(new ServiceProfile().countsInside()), document);
 
@@ -206,8 +207,7 @@ abstract class ReleasedStoreContract {
   }
 
   /**
-   * {@code CapacityLearnerTest}, {@code LearnedReplicaTest} and {@code ReleasedDocumentTest} show
-   * what becomes of the other lines.
+   * {@code OldDocumentsTest} and {@code ReleasedDocumentTest} show what becomes of the other lines.
    */
   private static List<String> unmigrated(String document) {
     return document
@@ -242,7 +242,7 @@ abstract class ReleasedStoreContract {
   }
 
   private static String savedAgain(String document) {
-    Checkpoint read = Checkpoint.read(document);
+    Checkpoint read = Checkpoint.read(OldDocuments.converted(document));
     HeadroomEstimator headroom = new HeadroomEstimator();
     headroom.restore(read.part("headroom"));
     Checkpoint written = new Checkpoint();

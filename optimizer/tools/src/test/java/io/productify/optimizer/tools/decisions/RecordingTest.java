@@ -98,7 +98,7 @@ class RecordingTest {
             .write(folder.resolve("a.gz"), false, Optional.empty());
 
     assertThat(
-            text(file).lines().filter(line -> line.startsWith("{\"version\":2,\"state\"")).count())
+            text(file).lines().filter(line -> line.startsWith("{\"version\":3,\"state\"")).count())
         .isGreaterThanOrEqualTo(3);
     assertThat(run("decisions", "replay", file).out()).endsWith("the same counts and reasons.\n");
   }
@@ -164,6 +164,19 @@ class RecordingTest {
     assertThat(replay.out())
         .contains("  recorded [", "  replayed [3")
         .containsPattern(", [1-9]\\d* have other counts");
+  }
+
+  @Test
+  void theRetiredReadingsOfAnOlderFormatAreLeftOut(@TempDir Path folder) throws IOException {
+    Outcome replay =
+        ofChanged(
+            folder,
+            text ->
+                text.replace("\"readings\":{", "\"readings\":{\"cpuPercent\":40.0,")
+                    .replace("\"past\":{", "\"past\":{\"shown\":{\"seconds\":0.25},"));
+
+    assertThat(replay.err()).isEmpty();
+    assertThat(replay.out()).isEqualTo(ofChanged(folder, text -> text).out());
   }
 
   @Test

@@ -1,6 +1,6 @@
 package io.productify.optimizer.plan.engine.reactive;
 
-import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.productify.optimizer.plan.engine.reactive;
 
-import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.learn.trial.Trial;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

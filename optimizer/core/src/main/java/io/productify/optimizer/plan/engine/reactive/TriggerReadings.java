@@ -1,7 +1,6 @@
 package io.productify.optimizer.plan.engine.reactive;
 
-import io.productify.optimizer.learn.capacity.Conditions;
-import io.productify.optimizer.learn.capacity.Trial;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
 import java.time.Instant;
@@ -53,7 +52,7 @@ public record TriggerReadings(Trial trial, boolean emergency, List<Double> since
       Trigger trigger, Signals signals, ReactivePolicy policy, Instant time) {
     long now = time.getEpochSecond();
     int warmUp = policy.whole(PolicyField.WARM_UP_SECONDS);
-    int patience = warmUp + 2 * Conditions.SETTLING_SECONDS;
+    int patience = warmUp + 2 * Trial.SETTLING_SECONDS;
     boolean open = trial.isOpen();
     if (trial.isForgotten(now, patience) || (open && signals.total() < trial.to())) {
       return Optional.empty();

@@ -2,11 +2,10 @@ package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
-import io.productify.optimizer.learn.objectives.PastPool;
-import io.productify.optimizer.learn.pool.ShownCapacity;
+import io.productify.optimizer.learn.objectives.PastCapacity;
+import io.productify.optimizer.learn.resource.HiddenPool;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
-import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.NamedLoad;
@@ -77,8 +76,8 @@ final class Assessment {
   private final LowerBounds bounds;
   private final Optional<LikelyCapacity> likelyCapacity;
 
-  /** The work of replicas that count their own requests; none for other loads. */
-  private final ShownCapacity shown;
+  /** Whether replicas that count their own requests were full at their peaks. */
+  private final boolean lookedFull;
 
   /** Whether it lost requests on a single day, and at little CPU. A partner may have failed. */
   private final boolean coincidence;
@@ -104,10 +103,7 @@ final class Assessment {
     this.terms = new ReplayTerms(whole, judged, spec, options);
     this.serviceLevel = terms.serviceLevel(unit);
     this.likelyCapacity = LikelyCapacity.of(judged, spec.usableCores());
-    this.shown =
-        match.load().isCountedInside()
-            ? PastPool.of(judged.usage(), serviceLevel, Optional.empty()).shown()
-            : ShownCapacity.NONE;
+    this.lookedFull = match.load().isCountedInside() && HiddenPool.wasSaturated(judged.usage());
     this.capacity =
         unit.proven(judged, serviceLevel)
             .flatMap(
@@ -121,11 +117,11 @@ final class Assessment {
             && new PastOutcomes(whole, forLosses).daysLosing(100 - level) < 2;
   }
 
-  /** Full replicas count only good requests, so these prove no rate. Errors still set a limit. */
+  /** Full replicas count only good requests, so plans leave room below their rate. */
   private Optional<LatencyCapacity> withRoom(LatencyCapacity proven) {
-    return shown.usualRate().stream()
-        .mapToObj(rate -> proven.safeRate() < rate ? proven : new LatencyCapacity(rate, false))
-        .findAny();
+    return PastCapacity.of(judged.usage(), serviceLevel, Optional.empty())
+        .map(past -> past.withRoom().capacity().requestsPerSecond())
+        .map(rate -> proven.safeRate() <= rate ? proven : new LatencyCapacity(rate, false));
   }
 
   private boolean lostAtLittleCpu() {
@@ -138,12 +134,6 @@ final class Assessment {
         ? lostAtLittleCpu()
         : judged.percentile(99, step -> judged.cores(step) / judged.ready(step))
             < LITTLE_CPU * spec.usableCores();
-  }
-
-  /** A full pool has no usual work. With less than half a busy worker, none can be full. */
-  private boolean lookedFull() {
-    return shown.usual().rate() == 0
-        && shown.peakRate() * shown.seconds() >= Slowness.MIN_IN_PROGRESS;
   }
 
   /** Returns why there is no likely saving; empty if there is one. */
@@ -161,7 +151,7 @@ final class Assessment {
     if (past.capacityReached() || judged.waitsAtItsPeaks()) {
       return "its responses get slower or fail at its peaks, whatever its CPU says";
     }
-    return lookedFull() ? LOOKED_FULL : "";
+    return lookedFull ? LOOKED_FULL : "";
   }
 
   /** Returns the row, which has no replay if there is a reason not to scale the service. */
@@ -250,9 +240,9 @@ final class Assessment {
             new Trace(whole.usage().grid().part(-1, whole.length() - 1), load), firstPlayed);
     int[] proven = Arrays.copyOfRange(played, played.length - judged.length(), played.length);
     Savings savings = new Savings(judged, replay, proven, likelyCapacity, bounds);
-    boolean keptUp = coincidence || !(past.lostPercent() > 100 - serviceLevel || lookedFull());
+    boolean keptUp = coincidence || !(past.lostPercent() > 100 - serviceLevel || lookedFull);
     Savings.Saving atLeast =
-        usesLittleCpu(past) && !wasShort(past) && !lookedFull()
+        usesLittleCpu(past) && !wasShort(past) && !lookedFull
             ? savings.withoutCost(savings.atLeast(keptUp))
             : savings.atLeast(keptUp);
     String withheld = withheld(past);
@@ -366,7 +356,7 @@ final class Assessment {
             coincidence
                 ? "it lost requests at its peak on one day only, while its CPU had room, so a partner may have failed"
                 : "",
-            lookedFull() ? LOOKED_FULL : "",
+            lookedFull ? LOOKED_FULL : "",
             judged.days() < 6
                 ? "less than six days were compared, so a weekly peak may be missing"
                 : "")

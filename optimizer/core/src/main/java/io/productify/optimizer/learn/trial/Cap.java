@@ -1,4 +1,4 @@
-package io.productify.optimizer.learn.capacity;
+package io.productify.optimizer.learn.trial;
 
 import io.productify.optimizer.learn.Checkpoint;
 import java.time.Duration;
@@ -8,7 +8,7 @@ public record Cap(double rate, Backoff backoff) {
   public static final Cap NONE = new Cap(0, Backoff.NONE);
 
   /** The first cap after a shortage holds so long. */
-  static final int FIRST_SECONDS = 600;
+  private static final int FIRST_SECONDS = 600;
 
   private static final int RETURNED_SECONDS = 2700;
 
@@ -32,7 +32,7 @@ public record Cap(double rate, Backoff backoff) {
   public Cap lowered(double other, long epochSecond) {
     boolean soon = Math.abs(epochSecond - backoff.sinceEpochSecond()) < 2 * backoff.seconds();
     long seconds =
-        (soon ? backoff : Backoff.NONE).repeated(epochSecond, Verdict.FIRST_HOLD_SECONDS).seconds();
+        (soon ? backoff : Backoff.NONE).repeated(epochSecond, Backoff.FIRST_SECONDS).seconds();
     return new Cap(
         Math.min(other, at(epochSecond)),
         backoff.holds(epochSecond) ? backoff : new Backoff(epochSecond, seconds));
@@ -46,7 +46,7 @@ public record Cap(double rate, Backoff backoff) {
         : Double.POSITIVE_INFINITY;
   }
 
-  boolean isLifting(long epochSecond) {
+  public boolean isLifting(long epochSecond) {
     return !backoff.holds(epochSecond) && Double.isFinite(lifted(epochSecond));
   }
 
@@ -84,11 +84,6 @@ public record Cap(double rate, Backoff backoff) {
             ? lifted(epochSecond)
             : Math.min(safe, lifted(epochSecond)),
         new Backoff(epochSecond, FIRST_SECONDS));
-  }
-
-  /** Tells whether its harm has returned. */
-  public boolean isConfirmed() {
-    return backoff.seconds() >= RETURNED_SECONDS;
   }
 
   public Cap exchange(Checkpoint state) {

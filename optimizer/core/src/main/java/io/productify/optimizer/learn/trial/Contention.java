@@ -1,4 +1,4 @@
-package io.productify.optimizer.learn.capacity;
+package io.productify.optimizer.learn.trial;
 
 import io.productify.optimizer.learn.Checkpoint;
 
@@ -42,7 +42,7 @@ public record Contention(Trial trial, Backoff hold) {
     if (trial.madeItWorse()) {
       return whileUndoing(now);
     }
-    Trial judged = trial.after(now, Conditions.SETTLING_SECONDS / 2, (int) hold.seconds());
+    Trial judged = trial.after(now, Trial.SETTLING_SECONDS / 2, (int) hold.seconds());
     return new Contention(judged.hasHelped() ? new Trial(now, 2 * trial.to()) : judged, hold);
   }
 
@@ -50,7 +50,7 @@ public record Contention(Trial trial, Backoff hold) {
     if (now.replicas() > trial.from()) {
       return new Contention(trial.ended(Trial.Result.WORSE, trial.to(), now.epochSecond()), hold);
     }
-    if (now.epochSecond() - trial.newestEpochSecond() < Conditions.SETTLING_SECONDS) {
+    if (now.epochSecond() - trial.newestEpochSecond() < Trial.SETTLING_SECONDS) {
       return this;
     }
     return trial.hasLostThroughput(now)

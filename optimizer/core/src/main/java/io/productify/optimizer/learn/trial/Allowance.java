@@ -1,4 +1,4 @@
-package io.productify.optimizer.learn.capacity;
+package io.productify.optimizer.learn.trial;
 
 /**
  * The counts within which a scale-up test runs. They are the same for every kind of load.

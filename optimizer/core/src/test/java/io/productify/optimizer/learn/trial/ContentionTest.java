@@ -1,4 +1,4 @@
-package io.productify.optimizer.learn.capacity;
+package io.productify.optimizer.learn.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

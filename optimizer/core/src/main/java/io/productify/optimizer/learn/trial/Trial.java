@@ -1,4 +1,4 @@
-package io.productify.optimizer.learn.capacity;
+package io.productify.optimizer.learn.trial;
 
 import io.productify.optimizer.learn.Checkpoint;
 
@@ -17,6 +17,9 @@ public record Trial(
 
   /** No replicas are being tried. */
   public static final Trial NONE = new Trial(Reading.NONE, 0);
+
+  /** Time in which a queue builds up or drains, and a rate shows it. */
+  public static final int SETTLING_SECONDS = 60;
 
   /** The time that a trial waits for its replicas. It is enough for a new node. */
   public static final int DEADLINE_SECONDS = 600;
@@ -117,13 +120,13 @@ public record Trial(
   public Trial unlessWorse(Reading now) {
     return (isOpen() || result == Result.IN_VAIN)
             && now.replicas >= to
-            && now.epochSecond - completeEpochSecond >= Conditions.SETTLING_SECONDS
+            && now.epochSecond - completeEpochSecond >= SETTLING_SECONDS
             && hasLostThroughput(now)
         ? ended(Result.WORSE, to, now.epochSecond)
         : this;
   }
 
-  boolean hasLostThroughput(Reading now) {
+  public boolean hasLostThroughput(Reading now) {
     return now.throughput < WORSE_SHARE * before.throughput;
   }
 
@@ -156,7 +159,7 @@ public record Trial(
   }
 
   /** Returns this trial at a time when its replicas do not serve yet. */
-  Trial waiting(long epochSecond) {
+  public Trial waiting(long epochSecond) {
     return new Trial(before, to, epochSecond, epochSecond, result);
   }
 

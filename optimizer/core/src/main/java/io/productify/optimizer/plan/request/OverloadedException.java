@@ -1,4 +1,4 @@
-package io.productify.optimizer.pipeline;
+package io.productify.optimizer.plan.request;
 
 /** Thrown if there are too many concurrent requests. */
 public final class OverloadedException extends RuntimeException {

@@ -1,6 +1,8 @@
-package io.productify.optimizer.learn.capacity;
+package io.productify.optimizer.learn.queue;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.trial.Backoff;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.Slowness;
 import java.util.List;
 import java.util.Objects;
@@ -29,9 +31,6 @@ public final class WorkerCapacity {
 
   /** The rate of a worker varies by this share without a cause. */
   private static final double NOISE = 0.1;
-
-  /** Workers have room at this share of their capacity. */
-  private static final double SAFE_UTILIZATION = 0.8;
 
   /** An order is a trial if the count before it was at most this share of the new one. */
   private static final double CLEARLY_FEWER = 0.8;
@@ -204,7 +203,7 @@ public final class WorkerCapacity {
   public void begin(double rate, double responseSeconds, int maxWaitSeconds) {
     if (!(capacity > 0) && rate > 0) {
       proven = rate;
-      capacity = rate / SAFE_UTILIZATION;
+      capacity = rate / Slowness.SAFE_UTILIZATION;
       usual = rate;
     }
     if (itemSeconds == 0 && Double.isFinite(responseSeconds)) {
@@ -236,7 +235,7 @@ public final class WorkerCapacity {
     window = busy == full && !resumes && !rescaled ? window.plus(step) : step;
     full = busy;
     if (!busy && now.counted() && step.done() >= MIN_ITEMS && !isMeasured(now.epochSecond())) {
-      capacity = Math.max(capacity, SAFE_UTILIZATION * step.rate());
+      capacity = Math.max(capacity, Slowness.SAFE_UTILIZATION * step.rate());
     }
     if (!busy) {
       behind = Work.NONE;
@@ -269,13 +268,13 @@ public final class WorkerCapacity {
 
   /** Full workers show their rate soon, if they finish many items or usually would. */
   private int windowSeconds(Work step, Situation now) {
-    int calm = 2 * Conditions.SETTLING_SECONDS;
+    int calm = 2 * Trial.SETTLING_SECONDS;
     if (window.done() >= MIN_ITEMS) {
-      return full ? Math.min(2 * step.seconds(), Conditions.SETTLING_SECONDS / 2) : calm;
+      return full ? Math.min(2 * step.seconds(), Trial.SETTLING_SECONDS / 2) : calm;
     }
     boolean hasStalled = full && usual * window.workerSeconds() >= Slowness.FACTOR * MIN_ITEMS;
     return hasStalled
-        ? (int) Math.max(Conditions.SETTLING_SECONDS, Slowness.FACTOR * itemSeconds)
+        ? (int) Math.max(Trial.SETTLING_SECONDS, Slowness.FACTOR * itemSeconds)
         : Math.max(calm, Math.min(LONGEST_WINDOW_SECONDS, now.maxWaitSeconds()));
   }
 
@@ -308,7 +307,7 @@ public final class WorkerCapacity {
       // A line that is too short to measure may be at a low limit.
       capacity = Math.min(capacity, proven);
     } else if (now.mayProbe() && !measured.holds(now.epochSecond())) {
-      double reach = now.hasBudget() ? REACH * proven : best / SAFE_UTILIZATION;
+      double reach = now.hasBudget() ? REACH * proven : best / Slowness.SAFE_UTILIZATION;
       capacity = Math.max(capacity, Math.min(reach, RISE * capacity));
     }
     usual = proven;
@@ -385,14 +384,14 @@ public final class WorkerCapacity {
         Math.abs(window.rate() / proven - 1) <= noise && !measured.equals(Backoff.NONE);
     // The same backlog after a recovery shows that the time of an item was not its cause.
     baseline =
-        confirms && proven < SAFE_UTILIZATION * Math.min(capacity, baseline.rate())
+        confirms && proven < Slowness.SAFE_UTILIZATION * Math.min(capacity, baseline.rate())
             ? WorkerBaseline.NONE
             : baseline;
     proven = confirms ? proven + (window.rate() - proven) / 4 : window.rate();
     Backoff last = confirms ? measured : Backoff.NONE;
     // Workers that have been faster may soon be so again.
     measured =
-        proven < SAFE_UTILIZATION * best
+        proven < Slowness.SAFE_UTILIZATION * best
             ? last.doubled(epochSecond, FIRST_HOLD_SECONDS)
             : last.repeated(epochSecond, FIRST_HOLD_SECONDS);
     best = measured.isLongest() ? proven : best;
@@ -468,7 +467,9 @@ public final class WorkerCapacity {
     if (isInVain(epochSecond)) {
       // With a few more than are busy, a recovery shows.
       double busy =
-          behind.seconds() > 0 ? behind.throughput() / (SAFE_UTILIZATION * usual) : trial.from();
+          behind.seconds() > 0
+              ? behind.throughput() / (Slowness.SAFE_UTILIZATION * usual)
+              : trial.from();
       return usual > 0
           ? (int)
               Math.max(

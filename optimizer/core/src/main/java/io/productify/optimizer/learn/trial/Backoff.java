@@ -1,4 +1,4 @@
-package io.productify.optimizer.learn.capacity;
+package io.productify.optimizer.learn.trial;
 
 import io.productify.optimizer.learn.Checkpoint;
 import java.time.Duration;
@@ -8,12 +8,15 @@ public record Backoff(long sinceEpochSecond, long seconds) {
 
   public static final Backoff NONE = new Backoff(0, 0);
 
+  /** The first wait after a scale-up that did not help. */
+  public static final int FIRST_SECONDS = 3600;
+
   /** Each repetition multiplies the wait by eight, up to a day. */
   private static final int FACTOR = 8;
 
   private static final long LONGEST_SECONDS = Duration.ofDays(1).toSeconds();
 
-  boolean isLongest() {
+  public boolean isLongest() {
     return seconds >= LONGEST_SECONDS;
   }
 

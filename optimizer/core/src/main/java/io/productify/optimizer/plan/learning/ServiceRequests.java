@@ -5,21 +5,30 @@ import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.outcomes.Connections;
 import io.productify.optimizer.learn.outcomes.Intervals;
+import io.productify.optimizer.learn.outcomes.WindowMeans;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
+import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.request.PlanningContext;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Requests that are counted with their errors. {@link RequestLearning} learns from them. */
-record CountedRequests(PlanningContext asked, Learned learned) implements LoadKind {
+/**
+ * The requests of a service. {@link RequestLearning} learns from them, whatever their source shows.
+ *
+ * @param countsErrors whether there is an SLO, and the source tells how requests end
+ * @param seesWaiting false if the replicas count their own requests, and so miss those that wait
+ */
+record ServiceRequests(
+    PlanningContext asked, Learned learned, boolean countsErrors, boolean seesWaiting)
+    implements LoadKind {
 
   /** Older orders are not asked for. */
   private static final int LONGEST_ORDER_SECONDS = 3600;
@@ -32,17 +41,17 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
 
   @Override
   public MetricsReading withLoad(MetricsReading reading) {
-    return Connections.withoutClosingBursts(reading);
+    return countsErrors ? Connections.withoutClosingBursts(reading) : reading;
   }
 
   @Override
   public boolean findsCapacity() {
-    return asked.parameters().learnsCapacity();
+    return countsErrors && asked.parameters().learnsCapacity();
   }
 
   @Override
-  public OptionalInt startupSeconds() {
-    return learned.startup().learnedSeconds();
+  public boolean learnsStartupTime() {
+    return countsErrors;
   }
 
   @Override
@@ -67,6 +76,9 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
   /** Asks for the outcomes since those that are known. */
   @Override
   public Optional<Outcomes.Query> outcomes() {
+    if (!countsErrors) {
+      return Optional.empty();
+    }
     Intervals known = learned.intervals();
     long now = asked.now().getEpochSecond();
     int step = asked.horizon().stepSeconds();
@@ -108,45 +120,41 @@ record CountedRequests(PlanningContext asked, Learned learned) implements LoadKi
   @Override
   public CompletionStage<Evidence> read(
       MetricsReading reading, ResponseTimes times, Sources sources) {
-    return read(reading, times, sources, true);
-  }
-
-  /**
-   * @param seesWaiting whether the response times include the wait for a worker
-   */
-  CompletionStage<Evidence> read(
-      MetricsReading reading, ResponseTimes times, Sources sources, boolean seesWaiting) {
-    Optional<Outcomes> outcomes = usableOutcomes(reading);
-    CompletionStage<OptionalDouble> cpu =
-        findsCapacity()
-            ? CompletableFuture.completedStage(OptionalDouble.empty())
-            : new SlowResponses(asked, times, learned.slowResponses())
-                .readCpu(sources.cpuPercent());
+    Optional<Outcomes> outcomes =
+        countsErrors ? usableOutcomes(reading) : Optional.of(withoutErrors(reading.window()));
     return earlier(sources)
-        .thenCombine(
-            cpu,
-            (earlier, percent) ->
-                new RequestLearning.Read(
-                    reading.window(),
-                    outcomes,
-                    times,
-                    percent,
-                    earlier,
-                    recalls(),
-                    !sources.lossMargin(),
-                    seesWaiting,
-                    reading.blindSpots()))
+        .thenApply(earlier ->
+            new RequestLearning.Read(
+                reading.window(),
+                outcomes,
+                times,
+                earlier,
+                recalls(),
+                !sources.lossMargin(),
+                reading.blindSpots()))
         .thenCombine(
             sources.resources(),
             (read, resources) ->
-                (context, fleet, load) ->
+                (fleet, load) ->
                     new RequestLearning(
-                            new ReplicaResources.Asked(context, fleet, load.past()),
-                            learned,
+                            new ReplicaResources.Asked(asked, fleet, load.past()),
+                            this,
                             read,
                             resources)
                         .lesson()
-                        .withFloorsOfTheLoad(context, fleet, load, times.capacity()));
+                        .withFloorsOfTheLoad(asked, fleet, load, times.capacity()));
+  }
+
+  /** Only the response time can show an overload in these outcomes. They enter no error budget. */
+  private static Outcomes withoutErrors(MetricsWindow window) {
+    int seconds = Math.max(window.grid().stepSeconds(), Trial.SETTLING_SECONDS / 2);
+    double load = new WindowMeans(window).of(Series.REQUEST_RATE, seconds);
+    return new Outcomes(
+        seconds,
+        new Outcomes.Rates(load, 0, 0, 0, 0, 0, 0),
+        Optional.empty(),
+        Outcomes.Replicas.UNKNOWN,
+        Optional.empty());
   }
 
   private boolean recalls() {

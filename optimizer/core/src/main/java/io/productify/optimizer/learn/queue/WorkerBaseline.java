@@ -1,4 +1,4 @@
-package io.productify.optimizer.learn.capacity;
+package io.productify.optimizer.learn.queue;
 
 import io.productify.optimizer.learn.Checkpoint;
 
