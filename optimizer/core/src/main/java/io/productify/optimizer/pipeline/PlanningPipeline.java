@@ -1,5 +1,6 @@
 package io.productify.optimizer.pipeline;
 
+import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.pipeline.PlanGuard.Guarded;
 import io.productify.optimizer.pipeline.PlanSolver.Solved;
 import io.productify.optimizer.plan.engine.PlanProblem;
@@ -40,15 +41,16 @@ public record PlanningPipeline(
    */
   public CompletionStage<Decision> plan(
       PlanningContext asked, UnaryOperator<ApplicationState> loaded) {
-    PlanningContext configured = SettingsInForce.configured(asked, this);
+    MetricsSource source = collector.sources().windows();
+    PlanningContext configured =
+        SettingsInForce.configured(asked, committer.mode(), resolver, source);
     configured.begin(Stage.METRICS);
     return committer
         .load(configured)
         .thenApply(loaded)
         .thenCompose(state ->
             collector.collectMetrics(
-                SettingsInForce.of(configured, state.learned(), collector.sources().windows()),
-                state))
+                SettingsInForce.of(configured, state.learned(), source), state))
         .whenComplete((_, _) -> configured.timer().enter(Stage.QUEUE))
         .thenApplyAsync(read -> decide(read.context(), read), compute);
   }

@@ -4,6 +4,7 @@ import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.learning.Learned;
 import io.productify.optimizer.plan.learning.LoadKind;
+import io.productify.optimizer.plan.limits.LimitsResolver;
 import io.productify.optimizer.plan.request.Assist;
 import io.productify.optimizer.plan.request.PlanningContext;
 
@@ -17,13 +18,11 @@ import io.productify.optimizer.plan.request.PlanningContext;
 record SettingsInForce(PlanningContext context, LoadKind kind) {
 
   /** Applies the optimizer's mode, then the policy, then the defaults of the load's source. */
-  static PlanningContext configured(PlanningContext asked, PlanningPipeline stages) {
+  static PlanningContext configured(
+      PlanningContext asked, Decision.Mode mode, LimitsResolver resolver, MetricsSource source) {
     PlanningContext context =
-        stages
-            .resolver()
-            .withPolicy(
-                stages.committer().mode() == Decision.Mode.OBSERVE ? asked.asObserved() : asked);
-    return stages.collector().sources().windows().firstTokenSeconds(context.target()).stream()
+        resolver.withPolicy(mode == Decision.Mode.OBSERVE ? asked.asObserved() : asked);
+    return source.firstTokenSeconds(context.target()).stream()
         .mapToObj(context::forFirstTokens)
         .findAny()
         .orElse(context);

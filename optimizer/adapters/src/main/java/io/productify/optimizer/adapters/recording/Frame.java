@@ -24,6 +24,7 @@ import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningContext;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,18 @@ public record Frame(
     boolean synced,
     Readings readings,
     Answer answer) {
+
+  /** Removes the readings that only frames up to version 2 have. */
+  private static final List<Map<String, ?>> RETIRED =
+      List.of(
+          Map.of("readings", Collections.singletonMap("cpuPercent", null)),
+          Map.of("readings", Map.of("past", Collections.singletonMap("shown", null))));
+
+  /** Reads the tree of a frame, also one that an earlier release has written. */
+  static Frame read(Object tree) {
+    return TreeReader.read(
+        RETIRED.stream().reduce(tree, Patch::apply, (one, _) -> one), Frame.class);
+  }
 
   /**
    * The settings of the stages. Addresses and credentials belong to the adapters, and are not among

@@ -1,6 +1,6 @@
 package io.productify.optimizer.adapters.recording;
 
-import io.productify.optimizer.adapters.sql.OldDocuments;
+import io.productify.optimizer.adapters.documents.OldDocuments;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.PlanningPipeline;
@@ -13,7 +13,6 @@ import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.state.StateStore;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,12 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** Plans the frames of a recording again, one line after the other. Not thread-safe. */
 public final class Player {
   private static final long LIMIT_MILLIS = 300_000;
-
-  /** Removes the readings that only frames up to version 2 have. */
-  private static final List<Map<String, ?>> RETIRED =
-      List.of(
-          Map.of("readings", Collections.singletonMap("cpuPercent", null)),
-          Map.of("readings", Map.of("past", Collections.singletonMap("shown", null))));
 
   private final List<Engine> engines;
   private ApplicationRegistry states = new ApplicationRegistry(1, StateStore.NONE);
@@ -80,8 +73,7 @@ public final class Player {
     boolean first = line.containsKey(Lines.DOCUMENT);
     Object next = Patch.apply(first ? null : tree, line.getOrDefault(Lines.FRAME, Map.of()));
     tree = next;
-    Frame frame =
-        TreeReader.read(RETIRED.stream().reduce(next, Patch::apply, (one, _) -> one), Frame.class);
+    Frame frame = Frame.read(next);
     if (first) {
       begin(line, frame.request().target());
     }

@@ -68,7 +68,7 @@ final class Pseudonyms {
     }
     Object tree = Patch.apply(read, line.getOrDefault(Lines.FRAME, Map.of()));
     read = tree;
-    Frame frame = TreeReader.read(tree, Frame.class);
+    Frame frame = Frame.read(tree);
     TreeWriter writer = new TreeWriter((field, text) -> of(field, text, frame));
     next.remove(Lines.STATE);
     Player.stateOf(line).ifPresent(state -> next.put(Lines.STATE, writer.write(state)));

@@ -191,10 +191,7 @@ public record RecordingWriter(
         tooNew = Lines.tooNew(first);
         return true;
       }
-      newest =
-          newest.or(() ->
-              Optional.ofNullable(first.get(Lines.FRAME))
-                  .map(tree -> TreeReader.read(tree, Frame.class)));
+      newest = newest.or(() -> Optional.ofNullable(first.get(Lines.FRAME)).map(Frame::read));
       byte[] segment = Lines.compressed(bodies.stream().map(this::line));
       bytes += segment.length;
       if (bytes > FRAME_BYTES || textBytes > Recording.MAX_BYTES - 2L * Lines.MAX_BYTES) {

@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.sql;
 
+import io.productify.optimizer.adapters.documents.OldDocuments;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.state.StateRecord;
 import java.sql.Connection;

@@ -65,11 +65,12 @@ class FullVolumeTest {
   void aReleasedStoreWithoutAnyRoomGivesItsStateAndIsMigratedLater(
       String release, @TempDir Path roomy) throws IOException {
     List<StateRecord> expected;
-    try (Store store = new Store(at(ReleasedStore.copy(release, roomy)))) {
+    Database migrated = at(ReleasedStore.copy(release, roomy));
+    try (Store store = new Store(migrated)) {
       expected = StoreContract.facts(store, 100);
     }
     Path file = ReleasedStore.copy(release, volume);
-    int rows = Writers.written(at(file));
+    int rows = Writers.written(migrated);
     mounted.resize(Files.size(file));
     List<StateRecord> restored = new CopyOnWriteArrayList<>();
 

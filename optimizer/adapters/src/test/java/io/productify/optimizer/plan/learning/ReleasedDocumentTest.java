@@ -3,7 +3,7 @@ package io.productify.optimizer.plan.learning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.productify.optimizer.adapters.sql.OldDocuments;
+import io.productify.optimizer.adapters.documents.OldDocuments;
 import io.productify.optimizer.adapters.sql.ReleasedStore;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.headroom.HeadroomEstimator;

@@ -4,7 +4,6 @@ import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.resource.HiddenPool;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsWindow;
-import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.UsageHistory;
 import java.util.Optional;
 import org.apache.commons.math3.stat.StatUtils;
@@ -63,16 +62,13 @@ public record PastCapacity(
         : LatencyCapacity.belowKnee(history, serviceLevel);
   }
 
-  /**
-   * Returns it with room below a peak at which full replicas may have hidden requests. Without
-   * response times, nothing shows that they were not full.
-   */
+  /** Returns it with room below a peak at which full replicas may have hidden requests. */
   public PastCapacity withRoom() {
-    double workers = capacity.requestsPerSecond() * hours.medianSeconds();
-    double share = workers > 0 ? HiddenPool.safeShare(workers) : Slowness.SAFE_UTILIZATION;
-    return saturated || workers == 0
+    double rate = capacity.requestsPerSecond();
+    double share = HiddenPool.shareOfAHistory(saturated, rate * hours.medianSeconds());
+    return share < 1
         ? new PastCapacity(
-            new LatencyCapacity(share * capacity.requestsPerSecond(), capacity.isLimit()),
+            new LatencyCapacity(share * rate, capacity.isLimit()),
             newestReplicas,
             hours,
             share * concurrency,

@@ -63,6 +63,19 @@ public final class HiddenPool {
         Slowness.SAFE_UTILIZATION, 1 - Slowness.MIN_IN_PROGRESS / Math.sqrt(Math.max(1, workers)));
   }
 
+  /**
+   * Returns the share of a history's rate that plans may use. Without response times, nothing shows
+   * that its replicas were not full.
+   *
+   * @param workers those that were busy at that rate; not above 0 if that is unknown
+   */
+  public static double shareOfAHistory(boolean saturated, double workers) {
+    if (!(workers > 0)) {
+      return Slowness.SAFE_UTILIZATION;
+    }
+    return saturated ? safeShare(workers) : 1;
+  }
+
   /** Tells whether at least one worker of each replica is busy, and their number has been flat. */
   public boolean isSaturated(int replicas) {
     return SPAN_SECONDS.stream()

@@ -18,10 +18,8 @@ import io.productify.optimizer.learn.resource.Usage;
 import io.productify.optimizer.learn.resource.Work;
 import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.MetricsWindow;
-import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.ResourceUse;
 import io.productify.optimizer.load.Series;
-import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.engine.Fleet;
@@ -48,10 +46,7 @@ final class ReplicaResources {
   private static final int LAG_SECONDS = 45;
 
   /** For this time new replicas may be slow by themselves, and more of them would be too. */
-  private static final int COLD_SECONDS = 180;
-
-  /** A cold replica may take so many usual response times longer. */
-  private static final double COLD_SLOWDOWN = 6;
+  static final int COLD_SECONDS = 180;
 
   /** A request for a plan, with the history of its load. */
   record Asked(PlanningContext context, Fleet fleet, ForecastTask.Past past) {}
@@ -119,16 +114,19 @@ final class ReplicaResources {
         !requests.kind.seesWaiting()
             && pooled.stream().noneMatch(ResourceUse::holdsRequests)
             && learned.demands().of(Pools.WORKERS).demand().isEmpty();
-    Optional<HiddenPool> hidden =
-        Optional.of(requests.window)
-            .filter(any -> isPoolHidden)
-            .map(window -> new HiddenPool(window, sampleSeconds()));
+    InferredUse inferred = new InferredUse(requests, asked.fleet.running(), wasFull());
+    Optional<HiddenPool> hidden = isPoolHidden ? Optional.of(inferred.pool()) : Optional.empty();
     this.isFlat = hidden.filter(pool -> pool.isSaturated(asked.fleet.running())).isPresent();
     this.fullest =
         fullest(
             hidden
-                .map(pool -> busyWorkers(learned.capacity().fullWorkers(pool.noise())))
-                .or(this::slowness));
+                .map(pool -> learned.capacity().fullWorkers(pool.noise()))
+                .map(full ->
+                    Math.max(isFlat ? 1 : 0, inferred.ofThePool(full, since(LAG_SECONDS).most())))
+                .or(() ->
+                    requests.kind.countsErrors()
+                        ? Optional.empty()
+                        : Optional.of(inferred.byResponseTime())));
     double answers =
         interval().map(each -> each.requests() - each.bad()).orElse(times().requestsPerSecond());
     Saturation known =
@@ -168,64 +166,17 @@ final class ReplicaResources {
   /**
    * A proxy sees the queue of a full pool, so only that of the replicas' own counter is watched.
    */
-  private Saturation.Snapshot fullest(Optional<Double> hiddenShare) {
+  private Saturation.Snapshot fullest(Optional<Double> inferredShare) {
     return Stream.concat(
             pooled.stream()
                 .filter(any -> !requests.kind.seesWaiting())
                 .map(pool -> use(pool.name(), lasting(pool))),
-            hiddenShare.stream().map(share -> use("busy workers", share)))
+            inferredShare.stream().map(share -> use("busy workers", share)))
         .reduce(scaleUps.use(cpu), (one, other) -> other.share() >= one.share() ? other : one);
   }
 
   private Saturation.Snapshot use(String resource, double share) {
     return new Saturation.Snapshot(resource, end, since(LAG_SECONDS).fewest(), share, 0);
-  }
-
-  /** Where no errors are counted, replicas look full while their requests mostly wait. */
-  private Optional<Double> slowness() {
-    boolean busy =
-        wasFull()
-            || times().requestsPerSecond() * times().seconds()
-                >= Slowness.MIN_IN_PROGRESS * asked.fleet.running();
-    return Optional.of(
-            busy
-                ? Resource.FULL * warmSeconds() / (Slowness.FACTOR * times().baselineSeconds())
-                : 0)
-        .filter(_ -> !requests.kind.countsErrors());
-  }
-
-  /** Cold replicas are slow by themselves, and more of them would be too, so they begin no test. */
-  private double warmSeconds() {
-    double started =
-        wasFull()
-            ? 0
-            : requests
-                .newest
-                .intervals()
-                .serving()
-                .startedShare(asked.fleet.running(), end, COLD_SECONDS);
-    return Math.max(
-        Math.min(times().baselineSeconds(), times().seconds()),
-        times().seconds() / (1 + COLD_SLOWDOWN * started));
-  }
-
-  private int sampleSeconds() {
-    return Math.min(
-        Trial.SETTLING_SECONDS,
-        requests.newest.outcomes().map(Outcomes::spanSeconds).orElse(0) / 2);
-  }
-
-  /**
-   * Returns the utilization of a pool of unknown size, by Little's law.
-   *
-   * @param full the busy workers at which a replica looks full
-   */
-  private double busyWorkers(double full) {
-    WindowMeans means = new WindowMeans(requests.window);
-    double load =
-        Math.min(means.of(Series.REQUEST_RATE, Trial.SETTLING_SECONDS / 2), means.newestLoad());
-    int replicas = Math.max(1, Math.max(asked.fleet.running(), since(LAG_SECONDS).most()));
-    return Math.max(isFlat ? 1 : 0, Resource.FULL * load * warmSeconds() / replicas / full);
   }
 
   /** Tells whether requests may wait in front of a pool whose size is not known. */

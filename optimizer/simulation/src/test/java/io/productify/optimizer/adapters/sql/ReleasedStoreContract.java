@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.productify.optimizer.adapters.documents.OldDocuments;
 import io.productify.optimizer.adapters.json.DecisionsResponse;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.headroom.HeadroomEstimator;

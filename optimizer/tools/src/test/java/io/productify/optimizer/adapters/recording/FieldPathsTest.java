@@ -39,7 +39,7 @@ class FieldPathsTest {
     assertThat(LISTED)
         .as(
             "The format of recordings has changed. Raise Lines.NEWEST_VERSION if this one was released, convert"
-                + " a renamed or removed field in Player, and copy %s to %s",
+                + " a renamed or removed field in Frame.read, and copy %s to %s",
             actual, LISTED)
         .hasSameTextualContentAs(actual);
   }

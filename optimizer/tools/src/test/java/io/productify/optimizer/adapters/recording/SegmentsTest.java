@@ -81,7 +81,7 @@ class SegmentsTest {
 
   /** Returns the stored segment with another beginning of its first line. */
   private static List<byte[]> beginningWith(String version) {
-    String first = text(stored.get(0)).replace("{\"version\":2,", "{" + version);
+    String first = text(stored.get(0)).replace("{\"version\":3,", "{" + version);
     return Stream.concat(
             Stream.of(Lines.compressed(Stream.of(first.getBytes(StandardCharsets.UTF_8)))),
             stored.stream().skip(1))
@@ -123,7 +123,7 @@ class SegmentsTest {
     Recording.open(Files.write(folder.resolve("mixed.gz"), mixed.bytes()))
         .replay(EngineWiring.freshForBacktest(), played::add);
 
-    assertThat(versions(mixed)).containsExactly(2, 1, 2);
+    assertThat(versions(mixed)).containsExactly(3, 1, 3);
     assertThat(versions(written(List.of(beginningWith("")), false))).containsExactly(1, 1);
     assertThat(played).hasSize(2 * stored.size()).allMatch(Player.Played::isSame);
   }
@@ -133,7 +133,7 @@ class SegmentsTest {
     List<byte[]> newer = beginningWith("\"version\":99,");
     RecordingWriter.Written file = written(List.of(newer, stored), false);
 
-    assertThat(versions(file)).containsExactly(2, 2);
+    assertThat(versions(file)).containsExactly(3, 3);
     assertThat(file.summary().remarks()).singleElement().asString().contains("has the format 99");
     assertThatIllegalArgumentException()
         .isThrownBy(
@@ -145,7 +145,7 @@ class SegmentsTest {
   void anAnonymousFileHasThePresentVersionAndNoMatchersOfReplicas() {
     RecordingWriter.Written file = written(List.of(beginningWith("")), true);
 
-    assertThat(versions(file)).containsExactly(2, 2);
+    assertThat(versions(file)).containsExactly(3, 3);
     assertThat(text(stored.get(0))).contains("team=secret");
     assertThat(text(file.bytes())).doesNotContain("secret").contains("\"job=name");
   }

@@ -2,10 +2,10 @@ package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
-import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.resource.HiddenPool;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.NamedLoad;
@@ -29,6 +29,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.apache.commons.math3.util.Precision;
 
 /**
@@ -106,8 +107,7 @@ final class Assessment {
     this.lookedFull = match.load().isCountedInside() && HiddenPool.wasSaturated(judged.usage());
     this.capacity =
         unit.proven(judged, serviceLevel)
-            .flatMap(
-                proven -> match.load().isCountedInside() ? withRoom(proven) : Optional.of(proven));
+            .map(proven -> match.load().isCountedInside() ? withRoom(proven) : proven);
     double level = terms.levelForLosses(unit);
     Optional<LatencyCapacity> forLosses = unit.proven(judged, level);
     this.outcomes = new PastOutcomes(judged, forLosses);
@@ -118,10 +118,13 @@ final class Assessment {
   }
 
   /** Full replicas count only good requests, so plans leave room below their rate. */
-  private Optional<LatencyCapacity> withRoom(LatencyCapacity proven) {
-    return PastCapacity.of(judged.usage(), serviceLevel, Optional.empty())
-        .map(past -> past.withRoom().capacity().requestsPerSecond())
-        .map(rate -> proven.safeRate() <= rate ? proven : new LatencyCapacity(rate, false));
+  private LatencyCapacity withRoom(LatencyCapacity proven) {
+    double seconds =
+        new Median().evaluate(judged.usage().points(UsageHistory.Usage.RESPONSE_SECONDS));
+    double rate =
+        proven.requestsPerSecond()
+            * HiddenPool.shareOfAHistory(lookedFull, proven.requestsPerSecond() * seconds);
+    return proven.safeRate() <= rate ? proven : new LatencyCapacity(rate, false);
   }
 
   private boolean lostAtLittleCpu() {

@@ -1,4 +1,4 @@
-package io.productify.optimizer.adapters.sql;
+package io.productify.optimizer.adapters.documents;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.resource.HiddenPool;

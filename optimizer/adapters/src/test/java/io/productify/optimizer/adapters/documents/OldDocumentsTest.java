@@ -1,4 +1,4 @@
-package io.productify.optimizer.adapters.sql;
+package io.productify.optimizer.adapters.documents;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
