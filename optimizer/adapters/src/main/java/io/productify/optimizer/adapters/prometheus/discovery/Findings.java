@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** What was last read of each load, and for how long it holds. Bounded and thread-safe. */
+/** The last reading of each load, with its expiry. Bounded and thread-safe. */
 public final class Findings<K, V> {
 
   private record Finding<V>(V value, Expiry expiry) {}

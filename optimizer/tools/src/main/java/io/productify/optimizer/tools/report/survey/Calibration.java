@@ -6,7 +6,7 @@ import io.productify.optimizer.view.advice.Platform;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the report's model finds about one replica of a service, without a replay.
+ * The report's estimates for one replica of a service, without a replay.
  *
  * @param replicas the series that tell its replicas, and how they were found
  * @param days the time that the figures are about, without gaps
