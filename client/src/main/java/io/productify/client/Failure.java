@@ -18,7 +18,7 @@ public class Failure extends RuntimeException {
   /**
    * Returns the message of a failure; any other exception is a bug, and is named with its place.
    */
-  public static String explain(RuntimeException thrown) {
+  public static String explain(Exception thrown) {
     return thrown instanceof Failure
         ? String.valueOf(thrown.getMessage())
         : "internal error: "

@@ -5,6 +5,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.productify.client.Failure;
 import io.productify.client.Log;
+import io.productify.client.Program;
 import io.productify.control.Stabilizer;
 import io.productify.kubernetes.cluster.Restore;
 import io.productify.kubernetes.cluster.ShallowJson;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,25 +44,7 @@ public final class Main implements Runnable {
     System.setProperty(
         "org.slf4j.simpleLogger.log.io.fabric8.kubernetes.client.dsl.internal.VersionUsageUtils",
         "error");
-    CommandLine command =
-        new CommandLine(new Main())
-            .setParameterExceptionHandler(
-                (wrong, given) -> fail(2, wrong.getMessage() + " (see --help)"))
-            .setExecutionExceptionHandler((thrown, line, parsed) ->
-                fail(
-                    1,
-                    thrown instanceof RuntimeException unchecked
-                        ? Failure.explain(unchecked)
-                        : thrown.toString()));
-    command
-        .getCommandSpec()
-        .version("productify-controller " + Main.class.getPackage().getImplementationVersion());
-    System.exit(command.execute(arguments));
-  }
-
-  private static int fail(int code, String message) {
-    System.err.println("productify-controller: " + Log.plain(message));
-    return code;
+    System.exit(Program.execute(new Main(), arguments));
   }
 
   @Override

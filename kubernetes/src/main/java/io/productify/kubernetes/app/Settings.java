@@ -1,7 +1,8 @@
 package io.productify.kubernetes.app;
 
+import static io.productify.client.Program.within;
+
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.productify.client.Failure;
 import io.productify.client.Log;
 import io.productify.client.OptimizerOptions;
 import io.productify.client.Seconds;
@@ -161,12 +162,5 @@ final class Settings {
     return clockFile.isEmpty()
         ? InstantSource.system()
         : () -> Instant.parse(OptimizerOptions.read(clockFile));
-  }
-
-  private static int within(String option, int value, int least, int most) {
-    if (value < least || value > most) {
-      throw new Failure("%s must be %s to %s, was %s".formatted(option, least, most, value));
-    }
-    return value;
   }
 }

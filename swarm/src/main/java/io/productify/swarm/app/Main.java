@@ -3,6 +3,7 @@ package io.productify.swarm.app;
 import io.productify.client.Failure;
 import io.productify.client.Json;
 import io.productify.client.Log;
+import io.productify.client.Program;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Service;
@@ -51,33 +52,15 @@ public final class Main {
     // The addresses of a service change with its replicas.
     System.setProperty("sun.net.inetaddr.ttl", "5");
     System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
-    CommandLine commands =
-        new CommandLine(new Main())
-            .setParameterExceptionHandler(
-                (wrong, given) -> fail(2, wrong.getMessage() + " (see --help)"))
-            .setExecutionExceptionHandler((thrown, command, parsed) ->
-                fail(
-                    1,
-                    thrown instanceof RuntimeException unchecked
-                        ? Failure.explain(unchecked)
-                        : thrown.toString()));
     Variables.warnings()
         .forEach(text -> System.err.println("swarmctl: warning: " + Log.plain(text)));
-    commands
-        .getCommandSpec()
-        .version("swarmctl " + Main.class.getPackage().getImplementationVersion());
-    System.exit(commands.execute(withoutProgram(arguments)));
+    System.exit(Program.execute(new Main(), withoutProgram(arguments)));
   }
 
   /** A stack's {@code command:} may name the program, which is the image's entrypoint already. */
   static String[] withoutProgram(String... arguments) {
     boolean named = arguments.length > 0 && arguments[0].equals("swarmctl");
     return Arrays.copyOfRange(arguments, named ? 1 : 0, arguments.length);
-  }
-
-  private static int fail(int code, String message) {
-    System.err.println("swarmctl: " + Log.plain(message));
-    return code;
   }
 
   @Command(
@@ -172,7 +155,7 @@ public final class Main {
                 move -> run(move, cluster, mover, settings),
                 () -> System.out.println(service.name() + ": nothing to move" + why));
       } catch (Failure e) {
-        code = fail(1, Failure.explain(e));
+        code = Program.fail("swarmctl", 1, Failure.explain(e));
       }
     }
     return code;

@@ -1,6 +1,7 @@
 package io.productify.swarm.app;
 
-import io.productify.client.Failure;
+import static io.productify.client.Program.within;
+
 import io.productify.client.Http;
 import io.productify.client.Log;
 import io.productify.client.OptimizerOptions;
@@ -83,19 +84,12 @@ final class Settings {
   @Option(names = "--dry-run", description = "Show what would be done, and change nothing.")
   boolean dryRun;
 
-  static int within(String option, int value, int most) {
-    if (value < 1 || value > most) {
-      throw new Failure(option + " must be 1 to " + most + ", was " + value);
-    }
-    return value;
-  }
-
   /** Returns the mover of this process, which ends a running move when the process is stopped. */
   Mover mover(WatchLoop.Setup setup, Log log) {
     Mover.Timing timing =
         new Mover.Timing(
-            Duration.ofSeconds(within("--move-timeout", moveSeconds, 3600)),
-            Duration.ofSeconds(within("--settle", settleSeconds, 3600)),
+            Duration.ofSeconds(within("--move-timeout", moveSeconds, 1, 3600)),
+            Duration.ofSeconds(within("--settle", settleSeconds, 1, 3600)),
             setup.time());
     Mover mover = new Mover(setup.docker(), timing, log, setup.optimizer()::record);
     Runtime.getRuntime().addShutdownHook(new Thread(mover::stop));
@@ -108,9 +102,9 @@ final class Settings {
     Duration maxAge =
         sampleSeconds == null
             ? interval.multipliedBy(2)
-            : Duration.ofSeconds(within("--max-sample-age", sampleSeconds, 3600));
+            : Duration.ofSeconds(within("--max-sample-age", sampleSeconds, 1, 3600));
     return new WatchLoop.Setup(
-        new EngineApi(host, Duration.ofSeconds(within("--docker-timeout", dockerSeconds, 3600))),
+        new EngineApi(host, Duration.ofSeconds(within("--docker-timeout", dockerSeconds, 1, 3600))),
         () -> Signals.read(containers, Instant.now().minus(maxAge), proxies),
         new Optimizer(optimizer.client(log), log),
         interval,

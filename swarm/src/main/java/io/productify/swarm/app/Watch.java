@@ -1,5 +1,7 @@
 package io.productify.swarm.app;
 
+import static io.productify.client.Program.within;
+
 import io.productify.client.Failure;
 import io.productify.client.Log;
 import io.productify.client.OptimizerOptions;
@@ -79,7 +81,7 @@ final class Watch implements Runnable {
 
   @Override
   public void run() {
-    Duration interval = Duration.ofSeconds(Settings.within("--interval", intervalSeconds, 3600));
+    Duration interval = Duration.ofSeconds(within("--interval", intervalSeconds, 1, 3600));
     settings.optimizer.token();
     WatchLoop.Setup setup = settings.setup(interval, log);
     WatchLoop loop = new WatchLoop(setup, log);
@@ -93,7 +95,7 @@ final class Watch implements Runnable {
     NodeReconciler nodes =
         new NodeReconciler(
             machines,
-            Settings.within("--dead-cycles", deadCycles, 1_000_000),
+            within("--dead-cycles", deadCycles, 1, 1_000_000),
             setup.time(),
             Executors.newCachedThreadPool());
     Hooks hooks =
@@ -124,7 +126,7 @@ final class Watch implements Runnable {
   }
 
   InetSocketAddress socket() {
-    Settings.within("--port", port, 65_535);
+    within("--port", port, 1, 65_535);
     return address.isEmpty() ? new InetSocketAddress(port) : new InetSocketAddress(address, port);
   }
 
