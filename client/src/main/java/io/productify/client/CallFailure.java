@@ -113,7 +113,7 @@ public final class CallFailure extends Failure {
     if (cause(fault, HttpTimeoutException.class).isPresent()) {
       return timedOut();
     }
-    if (cause(fault, BoundedBody.TooLargeException.class).isPresent()) {
+    if (causes(fault).anyMatch(Http::isTooLarge)) {
       return new CallFailure(Kind.UNUSABLE_ANSWER, "optimizer's response is over 1 MB");
     }
     if (cause(fault, UnknownHostException.class).isPresent()) {
@@ -147,11 +147,11 @@ public final class CallFailure extends Failure {
   }
 
   private static <T extends Throwable> Optional<T> cause(Throwable fault, Class<T> type) {
-    return Stream.iterate(fault, cause -> cause != null, Throwable::getCause)
-        .limit(MAX_CAUSES)
-        .filter(type::isInstance)
-        .map(type::cast)
-        .findFirst();
+    return causes(fault).filter(type::isInstance).map(type::cast).findFirst();
+  }
+
+  private static Stream<Throwable> causes(Throwable fault) {
+    return Stream.iterate(fault, cause -> cause != null, Throwable::getCause).limit(MAX_CAUSES);
   }
 
   public Kind kind() {

@@ -3,16 +3,25 @@ package io.productify.client;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
+import java.net.SocketAddress;
+import java.net.StandardProtocolFamily;
 import java.net.URI;
+import java.net.UnixDomainSocketAddress;
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /** HTTP requests with limits on time and size. They follow no redirect. */
 public final class Http {
 
-  private static final int LONGEST_ANSWER_BYTES = 1 << 20;
+  /** More than the longest possible plan. */
+  public static final int LONGEST_ANSWER_BYTES = 1 << 20;
 
   private Http() {}
 
@@ -21,6 +30,52 @@ public final class Http {
 
     public boolean succeeded() {
       return status / 100 == 2;
+    }
+  }
+
+  /** Reads an answer from its status line on. */
+  public interface AnswerReader<T> {
+    T read(InputStream answer) throws IOException;
+  }
+
+  /** Reads a body of up to 1 MB. */
+  public static BodyHandler<String> boundedText() {
+    return BodyHandlers.limiting(
+        BodyHandlers.ofString(StandardCharsets.UTF_8), LONGEST_ANSWER_BYTES);
+  }
+
+  /** Tells whether {@link #boundedText} has refused a body. The JDK has no type for that. */
+  public static boolean isTooLarge(Throwable fault) {
+    return String.valueOf(fault.getMessage()).startsWith("body exceeds capacity");
+  }
+
+  /**
+   * Sends a request of HTTP/1.0, whose answer ends with its connection. Java's clients cannot reach
+   * a UNIX socket. A channel has no time limit, so a timer closes it.
+   */
+  public static <T> T overSocket(
+      SocketAddress address, String request, Duration limit, AnswerReader<T> reader)
+      throws IOException {
+    SocketChannel channel =
+        address instanceof UnixDomainSocketAddress
+            ? SocketChannel.open(StandardProtocolFamily.UNIX)
+            : SocketChannel.open();
+    CompletableFuture<Duration> timer = OptimizerConnection.systemTimer(limit);
+    var _ = timer.thenRun(() -> close(channel));
+    try (channel) {
+      channel.connect(address);
+      Channels.newOutputStream(channel).write(request.getBytes(StandardCharsets.UTF_8));
+      return reader.read(Channels.newInputStream(channel));
+    } finally {
+      timer.cancel(false);
+    }
+  }
+
+  private static void close(SocketChannel channel) {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -33,10 +88,8 @@ public final class Http {
     return connection;
   }
 
-  public static Answer post(URI url, Map<String, String> headers, String body, Duration limit)
-      throws IOException {
+  public static Answer post(URI url, String body, Duration limit) throws IOException {
     HttpURLConnection connection = open(url, limit);
-    headers.forEach(connection::setRequestProperty);
     connection.setRequestProperty("Content-Type", "application/json");
     connection.setDoOutput(true);
     try (OutputStream out = connection.getOutputStream()) {

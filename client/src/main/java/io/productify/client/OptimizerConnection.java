@@ -6,7 +6,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -127,8 +126,8 @@ public record OptimizerConnection(
   private void send(Call call, CompletableFuture<Json> reply) {
     try {
       Optional<String> token = call.token().get();
-      CompletableFuture<HttpResponse<byte[]>> exchange =
-          http.get().sendAsync(request(call, token), info -> new BoundedBody());
+      CompletableFuture<HttpResponse<String>> exchange =
+          http.get().sendAsync(request(call, token), Http.boundedText());
       var _ =
           exchange
               .thenApply(response -> read(response, token))
@@ -162,8 +161,8 @@ public record OptimizerConnection(
   }
 
   // Another server at this address may repeat the request in its answer, which goes to logs.
-  private static Json read(HttpResponse<byte[]> response, Optional<String> token) {
-    String text = new String(response.body(), StandardCharsets.UTF_8);
+  private static Json read(HttpResponse<String> response, Optional<String> token) {
+    String text = response.body();
     Json body =
         Json.parseStrictly(
             token

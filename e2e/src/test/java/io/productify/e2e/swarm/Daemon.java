@@ -115,8 +115,7 @@ final class Daemon {
     try {
       URI url =
           URI.create(swarm.daemon() + path + (path.contains("?") ? "&" : "?") + "secret=" + SECRET);
-      var answer =
-          io.productify.client.Http.post(url, Map.of(), Json.of(body).toString(), Await.LIMIT);
+      var answer = io.productify.client.Http.post(url, Json.of(body).toString(), Await.LIMIT);
       assertThat(answer.status()).isEqualTo(200);
       return answer.body();
     } catch (IOException e) {

@@ -1,23 +1,17 @@
 package io.productify.strategy.nomad;
 
-import io.productify.client.BoundedBody;
 import io.productify.client.Failure;
 import io.productify.client.Http;
 import io.productify.client.Json;
-import io.productify.client.OptimizerConnection;
 import io.productify.client.RenewedHttpClient;
 import io.productify.client.Tls;
 import io.productify.timeout.FixedTimeout;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.channels.Channels;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,7 +39,6 @@ public final class HttpNomad implements NomadApi {
 
   private static final Duration LIMIT = FixedTimeout.ofSeconds(5);
   private static final String SOCKET = "unix://";
-  private static final int MAX_BYTES = 1 << 20;
   private static final Pattern RESPONSE =
       Pattern.compile("(?s)HTTP/1\\.\\d (\\d{3}).*?\r\n\r\n(.*)");
   private static final Tls.Names FILES =
@@ -111,45 +104,30 @@ public final class HttpNomad implements NomadApi {
       throws ExecutionException, InterruptedException, TimeoutException {
     HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path));
     headers.forEach(request::header);
-    CompletableFuture<HttpResponse<byte[]>> exchange =
-        http.get().sendAsync(request.build(), info -> new BoundedBody());
+    CompletableFuture<HttpResponse<String>> exchange =
+        http.get().sendAsync(request.build(), Http.boundedText());
     try {
-      HttpResponse<byte[]> response = exchange.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-      return new Http.Answer(
-          response.statusCode(), Json.parse(new String(response.body(), StandardCharsets.UTF_8)));
+      HttpResponse<String> response = exchange.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      return new Http.Answer(response.statusCode(), Json.parse(response.body()));
     } finally {
       exchange.cancel(true);
     }
   }
 
-  /** Java's client cannot reach the Task API. An answer of HTTP/1.0 ends with its connection. */
+  /** The Task API is a UNIX socket. */
   private Http.Answer overSocket(String path) throws IOException {
     StringBuilder request = new StringBuilder("GET " + path + " HTTP/1.0\r\nHost: localhost\r\n");
     headers.forEach((name, value) -> request.append(name + ": " + value + "\r\n"));
-    SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-    CompletableFuture<Duration> timer = OptimizerConnection.systemTimer(LIMIT);
-    var _ = timer.thenRun(() -> close(channel));
-    try {
-      channel.connect(UnixDomainSocketAddress.of(address.substring(SOCKET.length())));
-      Channels.newOutputStream(channel).write((request + "\r\n").getBytes(StandardCharsets.UTF_8));
-      Matcher response =
-          RESPONSE.matcher(
-              new String(
-                  Channels.newInputStream(channel).readNBytes(MAX_BYTES), StandardCharsets.UTF_8));
-      if (!response.matches()) {
-        throw new IOException("no HTTP");
-      }
-      return new Http.Answer(Integer.parseInt(response.group(1)), Json.parse(response.group(2)));
-    } finally {
-      timer.complete(LIMIT);
+    byte[] answer =
+        Http.overSocket(
+            UnixDomainSocketAddress.of(address.substring(SOCKET.length())),
+            request + "\r\n",
+            LIMIT,
+            in -> in.readNBytes(Http.LONGEST_ANSWER_BYTES));
+    Matcher response = RESPONSE.matcher(new String(answer, StandardCharsets.UTF_8));
+    if (!response.matches()) {
+      throw new IOException("no HTTP");
     }
-  }
-
-  private static void close(SocketChannel channel) {
-    try {
-      channel.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new Http.Answer(Integer.parseInt(response.group(1)), Json.parse(response.group(2)));
   }
 }

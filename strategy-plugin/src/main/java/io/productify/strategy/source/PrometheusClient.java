@@ -1,7 +1,8 @@
 package io.productify.strategy.source;
 
-import io.productify.client.BoundedBody;
+import io.productify.client.Failure;
 import io.productify.client.HostNames;
+import io.productify.client.Http;
 import io.productify.strategy.plan.Evaluation.Sample;
 import io.productify.strategy.policy.SourceConfig;
 import io.productify.timeout.FixedTimeout;
@@ -39,8 +40,8 @@ record PrometheusClient(SourceConfig config, Supplier<HttpClient> http) {
   private static final Pattern CONSTANT = Pattern.compile("vector\\((\\d{1,9}(?:\\.\\d+)?)\\)");
 
   /**
-   * Returns the samples, or fails with {@link QueryFailedException}. A constant needs no
-   * Prometheus, so a check with such a query is evaluated during an outage too.
+   * Returns the samples, or fails with {@link Failure}. A constant needs no Prometheus, so a check
+   * with such a query is evaluated during an outage too.
    */
   CompletableFuture<List<Sample>> query(String query, Instant from, Instant to) {
     Matcher constant = CONSTANT.matcher(query.strip());
@@ -56,16 +57,16 @@ record PrometheusClient(SourceConfig config, Supplier<HttpClient> http) {
               : config.address();
     } catch (UnknownHostException e) {
       return CompletableFuture.failedFuture(
-          new QueryFailedException("Prometheus at " + config.address() + words(e)));
+          new Failure("Prometheus at " + config.address() + words(e)));
     }
-    CompletableFuture<HttpResponse<byte[]>> exchange =
-        http.get().sendAsync(request(address, query, from, to), info -> new BoundedBody());
+    CompletableFuture<HttpResponse<String>> exchange =
+        http.get().sendAsync(request(address, query, from, to), Http.boundedText());
     return exchange
         .copy()
         .orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
         .exceptionally(fault -> {
           exchange.cancel(true);
-          throw new QueryFailedException("Prometheus at " + config.address() + words(fault));
+          throw new Failure("Prometheus at " + config.address() + words(fault));
         })
         .thenApply(response -> QueryJson.samples(response.statusCode(), response.body()));
   }
@@ -87,7 +88,7 @@ record PrometheusClient(SourceConfig config, Supplier<HttpClient> http) {
   private static String words(Throwable fault) {
     if (fault instanceof TimeoutException || fault instanceof HttpTimeoutException) {
       return " did not respond in time";
-    } else if (fault instanceof BoundedBody.TooLargeException) {
+    } else if (Http.isTooLarge(fault)) {
       return " responded with over 1 MB: narrow the query";
     } else if (fault instanceof SSLException) {
       return " was not accepted over TLS: check ca_cert";

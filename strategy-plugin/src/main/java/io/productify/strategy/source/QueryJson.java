@@ -1,9 +1,9 @@
 package io.productify.strategy.source;
 
 import com.google.gson.JsonPrimitive;
+import io.productify.client.Failure;
 import io.productify.client.Json;
 import io.productify.strategy.plan.Evaluation.Sample;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 
@@ -12,12 +12,12 @@ final class QueryJson {
 
   private QueryJson() {}
 
-  /** Returns the samples, none for an empty result; throws {@link QueryFailedException}. */
-  static List<Sample> samples(int status, byte[] body) {
-    Json answer = Json.parse(new String(body, StandardCharsets.UTF_8));
+  /** Returns the samples, none for an empty result; throws {@link Failure}. */
+  static List<Sample> samples(int status, String body) {
+    Json answer = Json.parse(body);
     if (status != 200) {
       String said = answer.text("error");
-      throw new QueryFailedException(
+      throw new Failure(
           "Prometheus responded with " + status + (said.isEmpty() ? "" : ": " + said));
     }
     Json result = answer.at("data/result");
@@ -33,7 +33,7 @@ final class QueryJson {
 
   private static List<Json> onlySeries(List<Json> result) {
     if (result.size() > 1) {
-      throw new QueryFailedException(
+      throw new Failure(
           "the query gives " + result.size() + " series: combine them with sum() or max()");
     }
     return result.isEmpty() ? List.of() : array(result.get(0).at("values"));
@@ -49,7 +49,7 @@ final class QueryJson {
     double value = number(pair.get(1).text());
     // A strategy would turn such a value into an arbitrary count.
     if (!Double.isFinite(value)) {
-      throw new QueryFailedException(
+      throw new Failure(
           "the query gives " + pair.get(1).text() + ", not a number: does it divide by zero?");
     }
     return new Sample(Instant.ofEpochMilli(Math.round(1000 * time.getAsDouble())), value);
@@ -70,8 +70,8 @@ final class QueryJson {
     return value.list();
   }
 
-  private static QueryFailedException unreadable() {
-    return new QueryFailedException(
+  private static Failure unreadable() {
+    return new Failure(
         "the response holds no numbers of Prometheus: check the query, and the apm block's address");
   }
 }

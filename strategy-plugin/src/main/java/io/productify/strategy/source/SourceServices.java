@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import io.grpc.BindableService;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.productify.client.Failure;
 import io.productify.client.RenewedHttpClient;
 import io.productify.client.TlsFiles;
 import io.productify.strategy.goplugin.RestartMemory;
@@ -142,7 +143,7 @@ public final class SourceServices {
   }
 
   private String words(Throwable fault) {
-    if (fault.getCause() instanceof QueryFailedException failed) {
+    if (fault.getCause() instanceof Failure failed) {
       return String.valueOf(failed.getMessage());
     }
     log.log(Level.ERROR, "query failed", fault);

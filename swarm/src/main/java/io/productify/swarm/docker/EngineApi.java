@@ -4,25 +4,22 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.stream.JsonReader;
 import io.productify.client.Failure;
+import io.productify.client.Http;
 import io.productify.client.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.net.StandardProtocolFamily;
 import java.net.URI;
 import java.net.UnixDomainSocketAddress;
-import java.nio.channels.Channels;
 import java.nio.channels.ClosedChannelException;
-import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** The Docker Engine API of a manager. Every call has a time limit. */
@@ -30,11 +27,6 @@ public final class EngineApi implements Docker {
 
   private final URI host;
   private final Duration limit;
-
-  /** The timer must not keep a program alive that has failed. */
-  private final ScheduledThreadPoolExecutor timer =
-      new ScheduledThreadPoolExecutor(
-          1, Thread.ofPlatform().daemon().name("docker-timer").factory());
 
   /** The engine's own newest version: an older one drops the fields that it does not know. */
   private volatile String version = "";
@@ -46,7 +38,6 @@ public final class EngineApi implements Docker {
     }
     this.host = URI.create(host);
     this.limit = limit;
-    timer.setRemoveOnCancelPolicy(true);
   }
 
   @Override
@@ -103,32 +94,17 @@ public final class EngineApi implements Docker {
     T read(JsonReader in) throws IOException;
   }
 
-  /**
-   * Speaks HTTP/1.0, whose answers end with the connection. A channel has no time limit, so a timer
-   * closes it.
-   */
   private <T> T call(String request, String body, Body<T> answer) {
-    boolean unix = host.getScheme().equals("unix");
-    try (SocketChannel channel =
-        unix ? SocketChannel.open(StandardProtocolFamily.UNIX) : SocketChannel.open()) {
-      Future<?> late =
-          timer.schedule(() -> close(channel), limit.toMillis(), TimeUnit.MILLISECONDS);
-      try {
-        channel.connect(unix ? UnixDomainSocketAddress.of(host.getPath()) : tcp());
-        String head =
-            request
-                + " HTTP/1.0\r\nHost: docker\r\nContent-Type: application/json\r\nContent-Length: "
-                + body.getBytes(StandardCharsets.UTF_8).length
-                + "\r\n\r\n";
-        Channels.newOutputStream(channel).write((head + body).getBytes(StandardCharsets.UTF_8));
-        return answer.read(
-            bodyOf(new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8))));
-      } catch (ClosedChannelException e) {
-        throw new DockerFailure(
-            "Docker at " + host + " does not respond within " + limit.toSeconds() + " s");
-      } finally {
-        late.cancel(false);
-      }
+    String head =
+        request
+            + " HTTP/1.0\r\nHost: docker\r\nContent-Type: application/json\r\nContent-Length: "
+            + body.getBytes(StandardCharsets.UTF_8).length
+            + "\r\n\r\n";
+    try {
+      return Http.overSocket(address(), head + body, limit, in -> answer.read(bodyOf(in)));
+    } catch (ClosedChannelException e) {
+      throw new DockerFailure(
+          "Docker at " + host + " does not respond within " + limit.toSeconds() + " s");
     } catch (IOException
         | JsonParseException
         | IllegalStateException
@@ -137,17 +113,16 @@ public final class EngineApi implements Docker {
     }
   }
 
-  private static boolean close(SocketChannel channel) throws IOException {
-    channel.close();
-    return true;
-  }
-
-  private SocketAddress tcp() {
+  private SocketAddress address() {
+    if (host.getScheme().equals("unix")) {
+      return UnixDomainSocketAddress.of(host.getPath());
+    }
     String[] address = host.getAuthority().split(":", 2);
     return new InetSocketAddress(address[0], Integer.parseInt(address[1]));
   }
 
-  private static JsonReader bodyOf(BufferedReader in) throws IOException {
+  private static JsonReader bodyOf(InputStream answer) throws IOException {
+    BufferedReader in = new BufferedReader(new InputStreamReader(answer, StandardCharsets.UTF_8));
     String status = Objects.requireNonNullElse(in.readLine(), "no answer");
     String header = in.readLine();
     while (header != null && !header.isEmpty()) {

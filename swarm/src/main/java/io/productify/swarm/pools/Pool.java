@@ -115,7 +115,7 @@ public record Pool(String name, URI scaleOut, Optional<URI> scaleIn, Duration co
   /** Sends a signal to a URL exactly as it was signed, and returns the status of the answer. */
   static int signal(URI url) {
     try {
-      return Http.post(url, Map.of(), "", LIMIT).status();
+      return Http.post(url, "", LIMIT).status();
     } catch (IOException e) {
       // The message of the exception may hold the signature.
       throw new Failure(

@@ -51,10 +51,7 @@ class HooksTest {
     try {
       Http.Answer answer =
           Http.post(
-              URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path),
-              Map.of(),
-              body,
-              LIMIT);
+              URI.create("http://127.0.0.1:" + server.getAddress().getPort() + path), body, LIMIT);
 
       assertThat(answer.status()).isEqualTo(200);
       assertThat(answer.body().toString()).contains("\"approved\":false", "reject", reason);
