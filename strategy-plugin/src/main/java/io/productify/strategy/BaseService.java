@@ -2,275 +2,80 @@ package io.productify.strategy;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
-import io.productify.client.Failure;
-import io.productify.client.OptimizerConnection;
-import io.productify.client.RenewedHttpClient;
-import io.productify.client.TlsFiles;
 import io.productify.strategy.goplugin.RestartMemory;
-import io.productify.strategy.nomad.HttpNomad;
-import io.productify.strategy.nomad.NomadGroups;
-import io.productify.strategy.nomad.TaskGroups;
-import io.productify.strategy.optimizer.HttpOptimizer;
-import io.productify.strategy.optimizer.Optimizer;
-import io.productify.strategy.optimizer.OptimizerLanes;
-import io.productify.strategy.policy.AgentConfig;
-import io.productify.strategy.policy.AgentConfigParser;
 import io.productify.strategy.policy.InvalidConfigException;
-import io.productify.strategy.policy.StrategyConfig;
-import io.productify.strategy.policy.StrategyConfigParser;
 import io.productify.strategy.telemetry.AgentLog;
 import io.productify.strategy.telemetry.AgentText;
 import io.productify.strategy.telemetry.Level;
-import io.productify.strategy.telemetry.Meter;
-import io.productify.strategy.telemetry.MetricsEndpoint;
 import io.productify.strategy.wire.BasePluginServiceGrpc;
 import io.productify.strategy.wire.PluginInfoRequest;
 import io.productify.strategy.wire.PluginInfoResponse;
-import io.productify.strategy.wire.PluginType;
 import io.productify.strategy.wire.SetConfigRequest;
 import io.productify.strategy.wire.SetConfigResponse;
 import java.io.IOException;
-import java.nio.file.InvalidPathException;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** Tells the agent the plugin's name, and receives the agent-level configuration. */
+/** Tells the agent the plugin's name, and receives the configuration of a strategy or a source. */
 final class BaseService extends BasePluginServiceGrpc.BasePluginServiceImplBase {
 
   /** Enough for about thirty mistakes. The agent accepts much longer errors. */
-  static final int MAX_MISTAKES_LENGTH = 6_000;
+  private static final int MAX_MISTAKES_LENGTH = 6_000;
 
-  private static final String INHERIT = "nomad_config_inherit";
-  private static final int NOMAD_THREADS = 4;
-
-  private final Executor nomadThreads = Executors.newFixedThreadPool(NOMAD_THREADS, Main::daemon);
-  private final String driver;
-  private final AgentConfigParser parser;
-  private final Executor httpThreads;
-  private final OptimizerLanes lanes = new OptimizerLanes();
+  private final PluginInfoResponse info;
+  private final Configurable plugin;
+  private final RestartMemory memory;
   private final AgentLog log;
-  private final MetricsEndpoint metrics;
-  private volatile Settings settings;
-  private boolean configured;
-  private volatile @Nullable RestartMemory memory;
 
-  BaseService(String driver, AgentConfigParser parser, Executor httpThreads, AgentLog log)
-      throws InvalidConfigException {
-    this.metrics = new MetricsEndpoint(Main.version(), log);
-    this.driver = driver;
-    this.parser = parser;
-    this.httpThreads = httpThreads;
-    this.log = log;
-    this.settings = settingsFor(parser.parse(Map.of()), TaskGroups.UNKNOWN);
-  }
-
-  /** Returns a supplier of the newest configuration's settings. */
-  Supplier<Settings> settings() {
-    return () -> settings;
-  }
-
-  /** Returns a supplier of the metrics: {@link Meter#NONE} while they are off. */
-  Supplier<Meter> meter() {
-    return metrics::meter;
+  /** The strategy or the source. A configuration that it refuses changes nothing. */
+  interface Configurable {
+    void configure(Map<String, String> config) throws InvalidConfigException;
   }
 
   /**
    * Restores the configuration that the previous JVM kept in {@code memory}, and keeps new ones
    * there. The agent sends it only at its start and at a reload, not after a crash.
    */
-  void continueFrom(RestartMemory memory) throws IOException, InvalidConfigException {
+  BaseService(PluginInfoResponse info, Configurable plugin, RestartMemory memory, AgentLog log)
+      throws IOException, InvalidConfigException {
+    this.info = info;
+    this.plugin = plugin;
+    this.memory = memory;
+    this.log = log;
     Optional<byte[]> kept = memory.recall();
     if (kept.isPresent()) {
-      take(SetConfigRequest.parseFrom(kept.get()).getConfigMap());
+      plugin.configure(SetConfigRequest.parseFrom(kept.get()).getConfigMap());
     }
-    this.memory = memory;
   }
 
   @Override
-  public void pluginInfo(
-      PluginInfoRequest request, StreamObserver<PluginInfoResponse> responseObserver) {
-    responseObserver.onNext(
-        PluginInfoResponse.newBuilder()
-            .setName(driver)
-            .setType(PluginType.PLUGIN_TYPE_STRATEGY)
-            .build());
-    responseObserver.onCompleted();
-  }
-
-  @Override
-  public void setConfig(
-      SetConfigRequest request, StreamObserver<SetConfigResponse> responseObserver) {
-    try {
-      take(request.getConfigMap());
-      keep(request);
-      responseObserver.onNext(SetConfigResponse.getDefaultInstance());
-      responseObserver.onCompleted();
-    } catch (InvalidConfigException e) {
-      metrics.meter().misconfigured("agent");
-      responseObserver.onError(
-          Status.INVALID_ARGUMENT
-              .withDescription(AgentText.of(e.words(), MAX_MISTAKES_LENGTH))
-              .asRuntimeException());
-    }
+  public void pluginInfo(PluginInfoRequest request, StreamObserver<PluginInfoResponse> call) {
+    call.onNext(info);
+    call.onCompleted();
   }
 
   // Synchronized, so that two configurations do not mix.
-  private synchronized void take(Map<String, String> config) throws InvalidConfigException {
-    AgentConfig next = parser.parse(config);
-    // The first configuration need not name an optimizer: the checks may, and none is known yet.
-    List<String> mistakes = configured ? settings.mistakesOf(next) : List.of();
-    if (!mistakes.isEmpty()) {
-      throw new InvalidConfigException(AgentConfigParser.WHERE, mistakes);
-    }
-    settings = settingsFor(next, groupsOf(config));
-    configured = true;
-    log.setThreshold(Level.named(next.logLevel()));
-    metrics.listenAt(next.metrics());
-    for (String warning : next.warnings()) {
-      log.log(Level.WARN, "odd configuration: " + warning, Map.of());
-    }
-    log.log(Level.INFO, "configuration taken", Map.of("log_level", next.logLevel()));
-  }
-
-  private void keep(SetConfigRequest request) {
-    RestartMemory memory = this.memory;
-    if (memory == null) {
-      return;
-    }
+  @Override
+  public synchronized void setConfig(
+      SetConfigRequest request, StreamObserver<SetConfigResponse> call) {
     try {
+      plugin.configure(request.getConfigMap());
       memory.keep(request.toByteArray());
+    } catch (InvalidConfigException e) {
+      refuse(call, e.words());
+      return;
     } catch (IOException e) {
       log.log(Level.ERROR, "the configuration will be lost if the plugin's JVM restarts", e);
     }
+    call.onNext(SetConfigResponse.getDefaultInstance());
+    call.onCompleted();
   }
 
-  /**
-   * The agent has checked its own access to Nomad, so one that the plugin cannot use stops nothing.
-   */
-  private TaskGroups groupsOf(Map<String, String> config) {
-    Consumer<String> warn = words -> log.log(Level.WARN, words, Map.of());
-    if (!config.containsKey(HttpNomad.ADDRESS)) {
-      if (config.containsKey(INHERIT)) {
-        warn.accept(NomadGroups.UNREAD + "remove " + INHERIT + " from the agent's strategy block");
-      }
-      return TaskGroups.UNKNOWN;
-    }
-    try {
-      return new NomadGroups(
-          new HttpNomad(config, httpThreads, warn),
-          config.getOrDefault("nomad_namespace", "default"),
-          nomadThreads,
-          warn);
-    } catch (Failure | InvalidPathException e) {
-      warn.accept(NomadGroups.UNREAD + e.getMessage() + "; the paths of files must be absolute");
-      return TaskGroups.UNKNOWN;
-    }
-  }
-
-  private Settings settingsFor(AgentConfig config, TaskGroups groups)
-      throws InvalidConfigException {
-    Consumer<String> warn = words -> log.log(Level.WARN, words, Map.of());
-    try {
-      RenewedHttpClient http =
-          new RenewedHttpClient(config.tls(), HttpOptimizer.LONGEST_ATTEMPT, httpThreads, warn);
-      Optimizer optimizer =
-          new HttpOptimizer(
-              lanes,
-              deadline -> new OptimizerConnection(http, HttpOptimizer.timeouts(deadline)),
-              warn);
-      return new Settings(config, optimizer.countedBy(meter()), groups);
-    } catch (TlsFiles.InvalidException e) {
-      throw new InvalidConfigException(AgentConfigParser.WHERE, e.mistakes());
-    }
-  }
-
-  /**
-   * The settings of one agent-level configuration; a reload replaces the whole object. It keeps
-   * parsed strategy blocks, so that each is parsed, and its warnings logged, only once.
-   */
-  static final class Settings {
-
-    private static final int MAX_BLOCKS = 10_000;
-
-    private final AgentConfig agent;
-    private final StrategyConfigParser parser;
-    private final Optimizer optimizer;
-    private final TaskGroups groups;
-    private final Map<Map<String, String>, StrategyConfig> blocks =
-        new LinkedHashMap<>(16, 0.75f, true);
-
-    Settings(AgentConfig agent, Optimizer optimizer) {
-      this(agent, optimizer, TaskGroups.UNKNOWN);
-    }
-
-    Settings(AgentConfig agent, Optimizer optimizer, TaskGroups groups) {
-      this.groups = groups;
-      this.agent = agent;
-      this.parser = new StrategyConfigParser(agent);
-      this.optimizer = optimizer;
-    }
-
-    /** Returns the optimizer's client, with this configuration's certificates. */
-    Optimizer optimizer() {
-      return optimizer;
-    }
-
-    TaskGroups groups() {
-      return groups;
-    }
-
-    /**
-     * Returns the mistakes of {@code next} that would break checks evaluated since the last call,
-     * and forgets these checks.
-     */
-    List<String> mistakesOf(AgentConfig next) {
-      synchronized (blocks) {
-        List<String> mistakes = agent.mistakesOf(next, blocks.keySet());
-        blocks.clear();
-        return mistakes;
-      }
-    }
-
-    /** Returns whether a strategy block is parsed already. */
-    boolean knows(Map<String, String> block) {
-      synchronized (blocks) {
-        return blocks.containsKey(block);
-      }
-    }
-
-    /**
-     * Returns a strategy block's configuration. {@code warn} receives the warnings of a new block.
-     */
-    StrategyConfig of(Map<String, String> block, Consumer<List<String>> warn)
-        throws InvalidConfigException {
-      synchronized (blocks) {
-        StrategyConfig known = blocks.get(block);
-        if (known != null) {
-          return known;
-        }
-      }
-      StrategyConfig config = parser.parse(block);
-      if (isNew(Map.copyOf(block), config) && !config.warnings().isEmpty()) {
-        warn.accept(config.warnings());
-      }
-      return config;
-    }
-
-    private boolean isNew(Map<String, String> block, StrategyConfig config) {
-      synchronized (blocks) {
-        boolean isNew = blocks.put(block, config) == null;
-        if (blocks.size() > MAX_BLOCKS) {
-          blocks.remove(blocks.keySet().iterator().next());
-        }
-        return isNew;
-      }
-    }
+  /** Ends a call with the mistakes of a configuration. */
+  static void refuse(StreamObserver<?> call, String mistakes) {
+    call.onError(
+        Status.INVALID_ARGUMENT
+            .withDescription(AgentText.of(mistakes, MAX_MISTAKES_LENGTH))
+            .asRuntimeException());
   }
 }

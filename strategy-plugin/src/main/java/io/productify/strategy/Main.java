@@ -11,10 +11,12 @@ import io.productify.strategy.goplugin.Pulse;
 import io.productify.strategy.goplugin.RestartMemory;
 import io.productify.strategy.policy.AgentConfigParser;
 import io.productify.strategy.policy.InvalidConfigException;
-import io.productify.strategy.source.SourceServices;
+import io.productify.strategy.source.QueryService;
 import io.productify.strategy.telemetry.AgentLog;
 import io.productify.strategy.telemetry.Level;
 import io.productify.strategy.telemetry.LibraryLogs;
+import io.productify.strategy.wire.PluginInfoResponse;
+import io.productify.strategy.wire.PluginType;
 import java.io.FileDescriptor;
 import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
@@ -106,15 +108,11 @@ public final class Main {
       throw new HandshakeException(
           "args must be [\"source\"] in an apm block and empty in a strategy block, were " + args);
     }
-    String driver = System.getProperty(DRIVER_PROPERTY, "productify-scaler");
     RestartMemory memory = new RestartMemory(Path.of(required(MEMORY_PROPERTY)));
     ExecutorService calls = Executors.newFixedThreadPool(CALL_THREADS, Main::daemon);
     List<BindableService> services;
     try {
-      services =
-          args.isEmpty()
-              ? strategy(driver, memory, calls, log)
-              : new SourceServices(driver, memory, httpThreads(), log).start();
+      services = args.isEmpty() ? strategy(memory, calls, log) : source(memory, log);
     } catch (IOException e) {
       throw new HandshakeException("The configuration kept by the launcher cannot be read.", e);
     }
@@ -126,15 +124,29 @@ public final class Main {
   }
 
   private static List<BindableService> strategy(
-      String driver, RestartMemory memory, ExecutorService calls, AgentLog log)
+      RestartMemory memory, ExecutorService calls, AgentLog log)
       throws IOException, InvalidConfigException {
     AgentConfigParser parser = new AgentConfigParser(System.getenv(), TlsFiles::mistakes);
-    BaseService base = new BaseService(driver, parser, httpThreads(), log);
-    base.continueFrom(memory);
-    EvaluationLog evaluations = new EvaluationLog(log, base.meter());
+    StrategySetup setup = new StrategySetup(parser, httpThreads(), log);
+    BaseService base =
+        new BaseService(info(PluginType.PLUGIN_TYPE_STRATEGY), setup::configure, memory, log);
+    EvaluationLog evaluations = new EvaluationLog(log, setup.meter());
     PredictiveStrategy strategy =
-        new PredictiveStrategy(base.settings(), PredictiveStrategy::now, evaluations);
+        new PredictiveStrategy(setup.settings(), PredictiveStrategy::now, evaluations);
     return List.of(base, new StrategyService(strategy, calls, evaluations));
+  }
+
+  private static List<BindableService> source(RestartMemory memory, AgentLog log)
+      throws IOException, InvalidConfigException {
+    QueryService queries = new QueryService(httpThreads(), log);
+    return List.of(
+        new BaseService(info(PluginType.PLUGIN_TYPE_APM), queries::configure, memory, log),
+        queries);
+  }
+
+  private static PluginInfoResponse info(PluginType type) {
+    String driver = System.getProperty(DRIVER_PROPERTY, "productify-scaler");
+    return PluginInfoResponse.newBuilder().setName(driver).setType(type).build();
   }
 
   private static ExecutorService httpThreads() {

@@ -8,7 +8,7 @@ import io.productify.control.Plan;
 import io.productify.control.Result;
 import io.productify.control.State;
 import io.productify.control.Workload;
-import io.productify.strategy.BaseService.Settings;
+import io.productify.strategy.StrategySetup.Settings;
 import io.productify.strategy.nomad.GroupStatus;
 import io.productify.strategy.optimizer.CheckStates;
 import io.productify.strategy.optimizer.CheckStates.Changed;

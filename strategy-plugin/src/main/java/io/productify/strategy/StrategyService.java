@@ -1,12 +1,9 @@
 package io.productify.strategy;
 
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import com.google.protobuf.Any;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Timestamp;
-import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.productify.client.PlainText;
 import io.productify.strategy.plan.Answer;
@@ -22,10 +19,7 @@ import io.productify.strategy.wire.ScalingAction;
 import io.productify.strategy.wire.ScalingDirection;
 import io.productify.strategy.wire.ScalingPolicyCheck;
 import io.productify.strategy.wire.StrategyPluginServiceGrpc;
-import io.productify.strategy.wire.TimestampedMetric;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 
@@ -82,10 +76,7 @@ final class StrategyService extends StrategyPluginServiceGrpc.StrategyPluginServ
               + PlainText.shortened(evaluation.check().name(), MAX_NAME_LENGTH)
               + "\": "
               + e.words();
-      responseObserver.onError(
-          Status.INVALID_ARGUMENT
-              .withDescription(AgentText.of(words, BaseService.MAX_MISTAKES_LENGTH))
-              .asRuntimeException());
+      BaseService.refuse(responseObserver, words);
     } catch (Throwable fault) {
       // The agent drops an evaluation that fails, so a bug is answered with "no change" as well.
       send(evaluation, unexpected(evaluation, fault), responseObserver);
@@ -112,21 +103,15 @@ final class StrategyService extends StrategyPluginServiceGrpc.StrategyPluginServ
     return new Evaluation(
         new Check(check.getName(), check.getSource(), check.getQuery()),
         check.getStrategy().getConfigMap(),
-        samples(request.getTimestampedMetricList()),
-        (int) Math.max(0, Math.min(Integer.MAX_VALUE, request.getCount())));
-  }
-
-  private static List<Sample> samples(List<TimestampedMetric> metrics) {
-    List<Sample> samples = new ArrayList<>(metrics.size());
-    for (TimestampedMetric metric : metrics) {
-      samples.add(new Sample(instant(metric.getTimestamp()), metric.getValue()));
-    }
-    return samples;
+        request.getTimestampedMetricList().stream()
+            .map(metric -> new Sample(instant(metric.getTimestamp()), metric.getValue()))
+            .toList(),
+        Math.clamp(request.getCount(), 0, Integer.MAX_VALUE));
   }
 
   private static Instant instant(Timestamp timestamp) {
-    long second = Math.max(FIRST_SECOND, Math.min(LAST_SECOND, timestamp.getSeconds()));
-    return Instant.ofEpochSecond(second, Math.max(0, Math.min(999_999_999, timestamp.getNanos())));
+    long second = Math.clamp(timestamp.getSeconds(), FIRST_SECOND, LAST_SECOND);
+    return Instant.ofEpochSecond(second, Math.clamp(timestamp.getNanos(), 0, 999_999_999));
   }
 
   static RunResponse response(Answer answer) {
@@ -150,16 +135,13 @@ final class StrategyService extends StrategyPluginServiceGrpc.StrategyPluginServ
 
   private static String json(Map<String, Object> meta) {
     JsonObject json = new JsonObject();
-    meta.forEach((key, value) -> json.add(key, element(value)));
+    meta.forEach((key, value) -> {
+      switch (value) {
+        case Number number -> json.addProperty(key, number);
+        case Boolean truth -> json.addProperty(key, truth);
+        default -> json.addProperty(key, AgentText.of(value.toString(), MAX_META_LENGTH));
+      }
+    });
     return json.toString();
-  }
-
-  private static JsonElement element(Object value) {
-    if (value instanceof Number number) {
-      return new JsonPrimitive(number);
-    }
-    return value instanceof Boolean truth
-        ? new JsonPrimitive(truth)
-        : new JsonPrimitive(AgentText.of(String.valueOf(value), MAX_META_LENGTH));
   }
 }

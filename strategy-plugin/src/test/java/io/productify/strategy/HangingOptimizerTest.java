@@ -9,7 +9,8 @@ import io.productify.client.OptimizerConnection;
 import io.productify.client.RenewedHttpClient;
 import io.productify.client.Tls;
 import io.productify.control.Moment;
-import io.productify.strategy.BaseService.Settings;
+import io.productify.strategy.StrategySetup.Settings;
+import io.productify.strategy.nomad.TaskGroups;
 import io.productify.strategy.optimizer.HttpOptimizer;
 import io.productify.strategy.optimizer.OptimizerLanes;
 import io.productify.strategy.plan.Answer;
@@ -73,7 +74,8 @@ class HangingOptimizerTest {
         new HttpOptimizer(
             new OptimizerLanes(),
             deadline -> new OptimizerConnection(http, TIMEOUTS, this::timer),
-            warning -> {}));
+            warning -> {}),
+        TaskGroups.UNKNOWN);
   }
 
   /** A pause passes at once, and the limit of an attempt only when a test lets it. */

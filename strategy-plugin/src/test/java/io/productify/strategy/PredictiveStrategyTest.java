@@ -12,8 +12,9 @@ import io.productify.client.OptimizerConnection;
 import io.productify.control.Floors;
 import io.productify.control.Moment;
 import io.productify.control.Plan;
-import io.productify.strategy.BaseService.Settings;
+import io.productify.strategy.StrategySetup.Settings;
 import io.productify.strategy.nomad.GroupStatus;
+import io.productify.strategy.nomad.TaskGroups;
 import io.productify.strategy.optimizer.OptimizeRequest;
 import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
 import io.productify.strategy.optimizer.PlanReply;
@@ -64,7 +65,8 @@ class PredictiveStrategyTest {
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
   private final List<CompletableFuture<PlanReply>> sent = new ArrayList<>();
   private final List<OptimizeRequest> requests = new ArrayList<>();
-  private volatile Settings settings = new Settings(AgentConfig.NONE, this::send);
+  private volatile Settings settings =
+      new Settings(AgentConfig.NONE, this::send, TaskGroups.UNKNOWN);
   private final List<CompletableFuture<Duration>> timers = new ArrayList<>();
   private final PredictiveStrategy strategy = strategy(OptimizerConnection::systemTimer);
 
@@ -298,7 +300,8 @@ class PredictiveStrategyTest {
             request -> {
               sentAfterwards.add(request);
               return CompletableFuture.completedFuture(new Planned(plan(15, 7)));
-            });
+            },
+            TaskGroups.UNKNOWN);
 
     sent.get(0).complete(new Planned(plan(15, 4)));
     assertThat(before.join().count()).isEqualTo(4);

@@ -9,7 +9,8 @@ import com.google.gson.JsonParser;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.productify.control.Moment;
-import io.productify.strategy.BaseService.Settings;
+import io.productify.strategy.StrategySetup.Settings;
+import io.productify.strategy.nomad.TaskGroups;
 import io.productify.strategy.plan.Answer;
 import io.productify.strategy.plan.Answer.Direction;
 import io.productify.strategy.policy.AgentConfig;
@@ -38,7 +39,7 @@ class StrategyServiceTest {
           new AgentLog(new PrintStream(written, true, StandardCharsets.UTF_8), () -> Instant.EPOCH),
           () -> Meter.NONE);
   private final Settings settings =
-      new Settings(AgentConfig.NONE, request -> new CompletableFuture<>());
+      new Settings(AgentConfig.NONE, request -> new CompletableFuture<>(), TaskGroups.UNKNOWN);
   private final StrategyService service =
       new StrategyService(
           new PredictiveStrategy(() -> settings, () -> new Moment(0, Instant.EPOCH), log),
