@@ -8,33 +8,16 @@ public final class PlainText {
   // Control characters of both ranges, lone surrogates, line and paragraph separators.
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}\\u2028\\u2029]+");
 
-  private static final char LINE_SEPARATOR = 0x2028;
-  private static final char PARAGRAPH_SEPARATOR = 0x2029;
-
   private PlainText() {}
 
   /** Returns the text without control characters and line ends. */
   public static String stripped(String text) {
-    return isPlain(text) ? text : UNPRINTABLE.matcher(text).replaceAll("");
+    return UNPRINTABLE.matcher(text).replaceAll("");
   }
 
   /** Returns the text with control characters and line ends replaced by blanks. */
   public static String oneLine(String text) {
-    return (isPlain(text) ? text : UNPRINTABLE.matcher(text).replaceAll(" ")).strip();
-  }
-
-  // A fast check: nearly every text needs no regular expression.
-  private static boolean isPlain(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isISOControl(c)
-          || Character.isSurrogate(c)
-          || c == LINE_SEPARATOR
-          || c == PARAGRAPH_SEPARATOR) {
-        return false;
-      }
-    }
-    return true;
+    return UNPRINTABLE.matcher(text).replaceAll(" ").strip();
   }
 
   /** Returns at most the first {@code most} characters and never splits a surrogate pair. */

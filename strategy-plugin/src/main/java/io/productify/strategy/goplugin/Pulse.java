@@ -1,9 +1,7 @@
 package io.productify.strategy.goplugin;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -49,9 +47,6 @@ public final class Pulse {
   private void beat() throws IOException {
     beats++;
     String line = ProcessHandle.current().pid() + " " + beats + "\n";
-    ByteBuffer bytes = ByteBuffer.wrap(line.getBytes(StandardCharsets.US_ASCII));
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      channel.write(bytes, 0);
-    }
+    Files.writeString(file, line, StandardOpenOption.WRITE);
   }
 }

@@ -1,11 +1,14 @@
 package io.productify.strategy.goplugin;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
@@ -36,9 +39,7 @@ public final class RestartMemory {
 
   /** Returns the last kept bytes, or nothing in the first JVM. */
   public synchronized Optional<byte[]> recall() throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      return newest(channel).map(Slot::bytes);
-    }
+    return newest().map(Slot::bytes);
   }
 
   /** Replaces the kept bytes. */
@@ -46,41 +47,30 @@ public final class RestartMemory {
     if (bytes.length > MOST_BYTES) {
       throw new IOException("at most " + MOST_BYTES + " bytes are kept, not " + bytes.length);
     }
-    try (FileChannel channel =
-        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-      long number = newest(channel).map(Slot::number).orElse(0L) + 1;
-      ByteBuffer slot = ByteBuffer.allocate(HEADER_BYTES + bytes.length);
-      slot.putLong(number).putInt(bytes.length).putLong(checksum(number, bytes)).put(bytes);
-      write(channel, slot.flip(), position(number));
+    long number = newest().map(Slot::number).orElse(0L) + 1;
+    ByteBuffer slot = ByteBuffer.allocate(HEADER_BYTES + bytes.length);
+    slot.putLong(number).putInt(bytes.length).putLong(checksum(number, bytes)).put(bytes);
+    try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
+      out.seek(position(number));
+      out.write(slot.array());
       // Erases the previous bytes, which may contain an old token.
-      write(channel, ByteBuffer.allocate(SLOT_BYTES), position(number + 1));
+      out.seek(position(number + 1));
+      out.write(new byte[SLOT_BYTES]);
     }
   }
 
-  private static Optional<Slot> newest(FileChannel channel) throws IOException {
-    Optional<Slot> even = read(channel, position(0));
-    Optional<Slot> odd = read(channel, position(1));
-    if (even.isPresent() && odd.isPresent()) {
-      return even.get().number() > odd.get().number() ? even : odd;
-    }
-    return even.or(() -> odd);
+  private Optional<Slot> newest() throws IOException {
+    ByteBuffer both = ByteBuffer.wrap(Arrays.copyOf(Files.readAllBytes(file), 2 * SLOT_BYTES));
+    return Stream.of(0, SLOT_BYTES)
+        .flatMap(from -> read(both.slice(from, SLOT_BYTES)).stream())
+        .max(Comparator.comparingLong(Slot::number));
   }
 
   private static long position(long number) {
     return number % 2 * SLOT_BYTES;
   }
 
-  private static Optional<Slot> read(FileChannel channel, long position) throws IOException {
-    ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES);
-    long next = position;
-    int read;
-    while (slot.hasRemaining() && (read = channel.read(slot, next)) > 0) {
-      next += read;
-    }
-    slot.flip();
-    if (slot.remaining() < HEADER_BYTES) {
-      return Optional.empty();
-    }
+  private static Optional<Slot> read(ByteBuffer slot) {
     long number = slot.getLong();
     int length = slot.getInt();
     long checksum = slot.getLong();
@@ -99,13 +89,5 @@ public final class RestartMemory {
     checksum.update(ByteBuffer.allocate(Long.BYTES).putLong(number).flip());
     checksum.update(bytes);
     return checksum.getValue();
-  }
-
-  private static void write(FileChannel channel, ByteBuffer bytes, long position)
-      throws IOException {
-    long next = position;
-    while (bytes.hasRemaining()) {
-      next += channel.write(bytes, next);
-    }
   }
 }

@@ -7,7 +7,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -142,12 +141,6 @@ public final class AgentConfigParser {
 
   // The agent adds its own nomad_ settings by default, so these are no typing errors.
   static List<String> warnings(ConfigBlock block) {
-    List<String> warnings = new ArrayList<>();
-    for (String key : block.unreadKeys()) {
-      if (!key.startsWith("nomad_")) {
-        warnings.add(block.unknown(key));
-      }
-    }
-    return warnings;
+    return block.unreadKeys().filter(key -> !key.startsWith("nomad_")).map(block::unknown).toList();
   }
 }

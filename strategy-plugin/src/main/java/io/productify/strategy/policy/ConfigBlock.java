@@ -9,11 +9,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A configuration block that is read key by key and collects all mistakes. An empty value and Go's
@@ -64,24 +64,19 @@ final class ConfigBlock {
   }
 
   /** Returns the whole number if it lies in the range. */
-  OptionalInt wholeNumber(String key, int least, int most) {
+  Optional<Integer> wholeNumber(String key, int least, int most) {
     return parsed(
-            key,
-            "must be a whole number from " + least + " to " + most,
-            text -> within(text, least, most))
-        .stream()
-        .mapToInt(Integer::intValue)
-        .findAny();
+        key,
+        "must be a whole number from " + least + " to " + most,
+        text -> within(text, least, most));
   }
 
   /** Returns whole seconds in the range, given as a number or as a duration. */
-  OptionalInt seconds(String key, int least, int most) {
+  Optional<Integer> seconds(String key, int least, int most) {
     String rule =
         "must be a whole number from %d to %d seconds, or such a duration as \"1m\""
             .formatted(least, most);
-    return parsed(key, rule, text -> within(inSeconds(text), least, most)).stream()
-        .mapToInt(Integer::intValue)
-        .findAny();
+    return parsed(key, rule, text -> within(inSeconds(text), least, most));
   }
 
   private static String inSeconds(String text) {
@@ -91,10 +86,7 @@ final class ConfigBlock {
   }
 
   private static Optional<Integer> within(String text, int least, int most) {
-    return GoValue.wholeNumber(text).stream()
-        .boxed()
-        .filter(n -> n >= least && n <= most)
-        .findAny();
+    return GoValue.wholeNumber(text).filter(n -> n >= least && n <= most);
   }
 
   /** Returns the one of two names of a key that is set. */
@@ -146,20 +138,12 @@ final class ConfigBlock {
   }
 
   /** Returns the keys with this prefix, sorted. */
-  Set<String> keysStarting(String prefix) {
-    Set<String> keys = new TreeSet<>();
-    for (String key : values.keySet()) {
-      if (key.startsWith(prefix)) {
-        keys.add(key);
-      }
-    }
-    return keys;
+  List<String> keysStarting(String prefix) {
+    return values.keySet().stream().filter(key -> key.startsWith(prefix)).sorted().toList();
   }
 
   /** Returns the keys that were never read, sorted. */
-  Set<String> unreadKeys() {
-    Set<String> keys = new TreeSet<>(values.keySet());
-    keys.removeAll(read);
-    return keys;
+  Stream<String> unreadKeys() {
+    return values.keySet().stream().filter(key -> !read.contains(key)).sorted();
   }
 }

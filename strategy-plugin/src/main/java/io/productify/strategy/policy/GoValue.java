@@ -4,7 +4,6 @@ import io.productify.control.Durations;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
 /**
@@ -25,14 +24,12 @@ final class GoValue {
   }
 
   /** Returns the whole number, or nothing if {@code text} is none or does not fit. */
-  static OptionalInt wholeNumber(String text) {
-    Optional<BigDecimal> number = number(text);
-    if (number.isEmpty()
-        || number.get().abs().compareTo(BigDecimal.valueOf(Integer.MAX_VALUE)) > 0) {
-      return OptionalInt.empty();
+  static Optional<Integer> wholeNumber(String text) {
+    try {
+      return number(text).map(BigDecimal::intValueExact);
+    } catch (ArithmeticException e) {
+      return Optional.empty();
     }
-    BigDecimal value = number.get().stripTrailingZeros();
-    return value.scale() <= 0 ? OptionalInt.of(value.intValueExact()) : OptionalInt.empty();
   }
 
   /** Returns the duration, or nothing if {@code text} is not one. Zero needs no unit. */

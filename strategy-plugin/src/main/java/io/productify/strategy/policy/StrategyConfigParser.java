@@ -180,10 +180,7 @@ public final class StrategyConfigParser {
   }
 
   private static List<String> warnings(ConfigBlock block, Planning planning, boolean withToken) {
-    List<String> warnings = new ArrayList<>();
-    for (String key : block.unreadKeys()) {
-      warnings.add(block.unknown(key));
-    }
+    List<String> warnings = new ArrayList<>(block.unreadKeys().map(block::unknown).toList());
     if (planning.overrides().get("startup_delay") instanceof BigDecimal steps
         && steps.compareTo(MANY_STEPS) >= 0) {
       warnings.add(

@@ -18,19 +18,6 @@ public final class AgentText {
    */
   public static String of(String text, int most) {
     String safe = PlainText.oneLine(text).replace("EOF", "E-O-F");
-    if (mayNameRefusal(safe)) {
-      safe = REFUSED.matcher(safe).replaceAll("connection not accepted");
-    }
-    return PlainText.shortened(safe, most);
-  }
-
-  // A fast check: "refused" has an f after an e, and few other words have.
-  private static boolean mayNameRefusal(String text) {
-    for (int i = 1; i < text.length(); i++) {
-      if ((text.charAt(i) | ' ') == 'f' && (text.charAt(i - 1) | ' ') == 'e') {
-        return true;
-      }
-    }
-    return false;
+    return PlainText.shortened(REFUSED.matcher(safe).replaceAll("connection not accepted"), most);
   }
 }
