@@ -61,14 +61,14 @@ final class Hooks {
 
   void cycled(Optional<Cluster> read, Duration time) {
     dockerUp = read.isPresent();
-    read.ifPresent(cluster ->
-        moves = cluster.nodes().stream().flatMap(node -> Move.notedOn(node).stream()).count());
-    read.ifPresent(cluster ->
-        warnings =
-            Stream.concat(
-                    Variables.warnings().stream(),
-                    cluster.services().stream().flatMap(this::warningsOf))
-                .toList());
+    read.ifPresent(cluster -> {
+      moves = cluster.nodes().stream().flatMap(node -> Move.notedOn(node).stream()).count();
+      warnings =
+          Stream.concat(
+                  Variables.warnings().stream(),
+                  cluster.services().stream().flatMap(this::warningsOf))
+              .toList();
+    });
     cycle = time;
     cycledNanos = System.nanoTime();
   }
@@ -209,23 +209,14 @@ final class Hooks {
   }
 
   private String metrics() {
-    return head("docker_up", "whether the last cycle could read Docker")
-        + "swarmctl_docker_up "
-        + (dockerUp ? 1 : 0)
-        + "\n"
-        + head("cycle_seconds", "duration of the last cycle")
-        + "swarmctl_cycle_seconds "
-        + cycle.toMillis() / 1000.0
-        + "\n"
-        + head("moves", "drains and rebalances whose counts are not restored yet")
-        + "swarmctl_moves "
-        + moves
-        + "\n"
-        + gauge("running_replicas", "replicas that serve", Row::running)
-        + gauge("wanted_replicas", "count after the last decision", Row::count)
-        + gauge(
+    return gauge("docker_up", "whether the last cycle could read Docker", dockerUp ? 1 : 0)
+        + gauge("cycle_seconds", "duration of the last cycle", cycle.toMillis() / 1000.0)
+        + gauge("moves", "drains and rebalances whose counts are not restored yet", moves)
+        + perService("running_replicas", "replicas that serve", Row::running)
+        + perService("wanted_replicas", "count after the last decision", Row::count)
+        + perService(
             "held", "whether the service got no decision", row -> row.decision().isEmpty() ? 1 : 0)
-        + gauge(
+        + perService(
             "machines_wanted",
             "whether the service needs another machine",
             row -> row.machinesFor().isPresent() ? 1 : 0);
@@ -235,16 +226,15 @@ final class Hooks {
     return "# HELP swarmctl_" + name + " " + help + "\n# TYPE swarmctl_" + name + " gauge\n";
   }
 
-  private String gauge(String name, String help, ToIntFunction<Row> value) {
+  private static String gauge(String name, String help, Number value) {
+    return head(name, help) + "swarmctl_%s %s\n".formatted(name, value);
+  }
+
+  private String perService(String name, String help, ToIntFunction<Row> value) {
     return loop.rows().stream()
         .map(row ->
-            "swarmctl_"
-                + name
-                + "{service=\""
-                + row.service()
-                + "\"} "
-                + value.applyAsInt(row)
-                + "\n")
+            "swarmctl_%s{service=\"%s\"} %s\n"
+                .formatted(name, row.service(), value.applyAsInt(row)))
         .collect(Collectors.joining("", head(name, help), ""));
   }
 

@@ -2,7 +2,6 @@ package io.productify.swarm.docker;
 
 import java.math.BigInteger;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,11 +11,6 @@ public record Constraint(String key, boolean equal, String value) {
 
   private static final Pattern OPERATOR = Pattern.compile("[=!]=");
   private static final Pattern LABEL = Pattern.compile("(?i)((?:node|engine)\\.labels\\.)(.*)");
-
-  /** Only what Java reads without a name server. */
-  private static final Pattern ADDRESS =
-      Pattern.compile(
-          "((25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(?!$)|$)){4}|\\p{XDigit}*:[\\p{XDigit}:]+");
 
   /** Swarm ignores the case of a key, except in the name of a label. */
   static Constraint parse(String text) {
@@ -41,26 +35,19 @@ public record Constraint(String key, boolean equal, String value) {
       return equal == value.equalsIgnoreCase(fact);
     }
     try {
-      return equal == covers(address(fact));
-    } catch (UnknownHostException | NumberFormatException e) {
+      return equal == covers(InetAddress.ofLiteral(fact).getAddress());
+    } catch (IllegalArgumentException e) {
       return false;
     }
   }
 
   /** The value is an address, or a subnet such as {@code 10.0.0.0/24}. */
-  private boolean covers(byte[] node) throws UnknownHostException {
+  private boolean covers(byte[] node) {
     String[] parts = value.split("/", 2);
-    byte[] subnet = address(parts[0]);
+    byte[] subnet = InetAddress.ofLiteral(parts[0]).getAddress();
     int hostBits = parts.length == 1 ? 0 : Byte.SIZE * subnet.length - Integer.parseInt(parts[1]);
     return subnet.length == node.length
         && new BigInteger(1, subnet).xor(new BigInteger(1, node)).bitLength() <= hostBits;
-  }
-
-  private static byte[] address(String text) throws UnknownHostException {
-    if (!ADDRESS.matcher(text).matches()) {
-      throw new UnknownHostException(text);
-    }
-    return InetAddress.getByName(text.contains(":") ? "[" + text + "]" : text).getAddress();
   }
 
   /** Tells whether a new worker that is like a node would be allowed. */
