@@ -11,7 +11,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,20 +24,17 @@ import java.util.stream.Stream;
  * @param current ready pods; empty if the workload could not be read
  * @param desired the count that the controller stands for, and restores; empty if there is none
  * @param reason those of the optimizer
+ * @param figures the fields of {@link Figures}, and those of the account of its mode
  * @param scaling empty for a static count
- * @param observation present in observe mode
- * @param assistance present in assist mode, once the autoscaler is found
  */
 record Status(
     long generation,
     OptionalInt current,
     OptionalInt desired,
     Why reason,
-    Figures figures,
+    Map<String, Object> figures,
     Optional<Scaling> scaling,
-    List<Condition> conditions,
-    Optional<Observation> observation,
-    Optional<Assistance> assistance) {
+    List<Condition> conditions) {
 
   static final String READY = "Ready";
   static final String PLANNED = "Planned";
@@ -51,9 +47,6 @@ record Status(
    * controller.
    */
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofMinutes(5);
-
-  /** A smaller change of the load alone is not written. */
-  private static final double LOAD_TOLERANCE = 0.1;
 
   private static final Pattern NUMBER = Pattern.compile("\\d[\\d.,]*");
 
@@ -69,64 +62,6 @@ record Status(
     /** {@code kubectl describe} prints each on a line of its own. */
     List<String> lines() {
       return Reasons.details(details).stream().map(Reasons.Detail::line).toList();
-    }
-  }
-
-  /**
-   * The load, and the promise. Each is empty while it is unknown.
-   *
-   * @param measured whether requests are counted; else the served share is an estimate
-   * @param inside whether they are counted inside the replicas
-   */
-  record Figures(
-      OptionalDouble load,
-      OptionalDouble served,
-      OptionalDouble budget,
-      boolean measured,
-      boolean inside,
-      OptionalDouble backlog,
-      OptionalDouble waitSeconds,
-      OptionalDouble cores,
-      OptionalDouble cpuPercent) {
-
-    static final Figures UNKNOWN = of(Json.parse(""));
-
-    /** Shares are rounded down, so that a missed promise never looks kept. */
-    static Figures of(Json answer) {
-      return new Figures(
-          answer.decimal("requests_per_second").stream()
-              .map(rate -> Math.rint(100 * rate) / 100)
-              .findAny(),
-          answer.decimal("service_level/served").stream()
-              .map(share -> Math.floor(1000 * share + 1e-6) / 1000)
-              .findAny(),
-          answer.decimal("service_level/error_budget_left").stream()
-              .map(left -> Math.floor(100 * left + 1e-6))
-              .findAny(),
-          answer.is("service_level/measured"),
-          answer.is("service_level/counted_inside"),
-          answer.decimal("queue/backlog"),
-          answer.decimal("queue/wait_seconds"),
-          answer.decimal("cpu/used").stream().map(used -> Math.rint(1000 * used) / 1000).findAny(),
-          answer.decimal("cpu/percent").stream().map(Math::rint).findAny());
-    }
-
-    private boolean isNear(Figures other) {
-      return served.equals(other.served)
-          && budget.equals(other.budget)
-          && measured == other.measured
-          && inside == other.inside
-          && backlog.isPresent() == other.backlog.isPresent()
-          && Math.abs(waitSeconds.orElse(0) - other.waitSeconds.orElse(0))
-              <= 1 + LOAD_TOLERANCE * other.waitSeconds.orElse(0)
-          && isNear(load, other.load)
-          && isNear(cores, other.cores)
-          && isNear(cpuPercent, other.cpuPercent);
-    }
-
-    private static boolean isNear(OptionalDouble value, OptionalDouble written) {
-      return value.isPresent() == written.isPresent()
-          && Math.abs(value.orElse(0) - written.orElse(0)) <= LOAD_TOLERANCE * written.orElse(0);
     }
   }
 
@@ -165,6 +100,14 @@ record Status(
   /** A condition, without the time at which it began. */
   record Condition(String type, boolean holds, String reason, String message) {
 
+    static Condition ready(String reason, String message) {
+      return new Condition(READY, true, reason, message);
+    }
+
+    static Condition limited(String reason, String message) {
+      return new Condition(LIMITED, true, reason, message);
+    }
+
     /** Tells whether an operator should hear of it. */
     boolean isWarning() {
       return type.equals(LIMITED) == holds;
@@ -175,30 +118,18 @@ record Status(
     }
   }
 
-  /** Creates a status without the account of a mode. */
-  Status(
-      long generation,
-      OptionalInt current,
-      OptionalInt desired,
-      Why reason,
-      Figures figures,
-      Optional<Scaling> scaling,
-      List<Condition> conditions) {
-    this(
-        generation,
-        current,
-        desired,
-        reason,
-        figures,
-        scaling,
-        conditions,
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  Status with(Optional<Observation> account, Optional<Assistance> state) {
-    return new Status(
-        generation, current, desired, reason, figures, scaling, conditions, account, state);
+  /** Returns this status with the account of observe mode or of assist mode. */
+  Status with(Optional<Observation> observation, Optional<Assistance> assistance) {
+    Map<String, Object> all = new TreeMap<>(figures);
+    observation.ifPresent(account -> {
+      all.put("observation", account.inStatus());
+      account.recommended().ifPresent(count -> all.put("recommendedReplicas", count));
+    });
+    assistance.ifPresent(state -> {
+      all.put("assist", state.inStatus());
+      state.look().ifPresent(look -> all.put("recommendedReplicas", look.need().replicas()));
+    });
+    return new Status(generation, current, desired, reason, all, scaling, conditions);
   }
 
   /** Returns this status with {@code Ready} true, if nothing but a plan is missing. */
@@ -207,11 +138,10 @@ record Status(
         conditions.stream()
             .map(one ->
                 one.type.equals(READY) && NotReady.Reason.isMissingPlan(one.reason)
-                    ? new Condition(READY, true, one.reason, one.message)
+                    ? Condition.ready(one.reason, one.message)
                     : one)
             .toList();
-    return new Status(
-        generation, current, desired, reason, figures, scaling, lenient, observation, assistance);
+    return new Status(generation, current, desired, reason, figures, scaling, lenient);
   }
 
   static boolean needsHeartbeat(Json written, Instant now) {
@@ -232,28 +162,8 @@ record Status(
     if (!reason.details().isEmpty()) {
       body.put("details", reason.lines());
     }
-    figures.load().ifPresent(rate -> body.put("requestsPerSecond", rate));
-    figures
-        .served()
-        .ifPresent(
-            share -> body.putAll(Map.of("servedPercent", share, "measured", figures.measured())));
-    if (figures.inside()) {
-      body.put("countedInside", true);
-    }
-    figures.budget().ifPresent(left -> body.put("errorBudgetLeftPercent", left));
-    figures.backlog().ifPresent(items -> body.put("backlog", Math.round(items)));
-    figures.waitSeconds().ifPresent(seconds -> body.put("waitSeconds", Math.round(seconds)));
-    figures.cores().ifPresent(used -> body.put("cpuCores", used));
-    figures.cpuPercent().ifPresent(used -> body.put("cpuPercent", Math.round(used)));
+    body.putAll(figures);
     scaling.ifPresent(state -> body.put("scaling", state.body()));
-    observation.ifPresent(account -> {
-      body.put("observation", account.inStatus());
-      account.recommended().ifPresent(count -> body.put("recommendedReplicas", count));
-    });
-    assistance.ifPresent(state -> {
-      body.put("assist", state.inStatus());
-      state.look().ifPresent(look -> body.put("recommendedReplicas", look.need().replicas()));
-    });
     body.put(HEARTBEAT, now.truncatedTo(ChronoUnit.SECONDS).toString());
     body.put("conditions", conditions.stream().map(one -> body(one, before, now)).toList());
     return Json.of(body);
@@ -297,19 +207,8 @@ record Status(
    */
   boolean agreesWith(Json written, boolean followsLoad) {
     Json own = body(written, Instant.EPOCH);
-    Figures old =
-        new Figures(
-            written.decimal("requestsPerSecond"),
-            written.decimal("servedPercent"),
-            written.decimal("errorBudgetLeftPercent"),
-            written.is("measured"),
-            written.is("countedInside"),
-            written.decimal("backlog"),
-            written.decimal("waitSeconds"),
-            written.decimal("cpuCores"),
-            written.decimal("cpuPercent"));
     return followsLoad
-        ? figures.isNear(old) && withoutLoad(own).equals(withoutLoad(written))
+        ? Figures.areNear(own, written) && withoutLoad(own).equals(withoutLoad(written))
         : withoutTime(own).equals(withoutTime(written));
   }
 

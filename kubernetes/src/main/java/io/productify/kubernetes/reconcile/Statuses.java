@@ -7,6 +7,7 @@ import io.productify.control.Result;
 import io.productify.control.Result.Rule;
 import io.productify.kubernetes.cluster.Autoscaler;
 import io.productify.kubernetes.cluster.Workload;
+import io.productify.kubernetes.reconcile.Status.Condition;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -18,8 +19,8 @@ import java.util.stream.Stream;
 /** Makes the status of a resource from the result of a reconciliation. */
 final class Statuses {
 
-  private static final Status.Condition HAS_PLAN =
-      new Status.Condition(Status.PLANNED, true, "PlanAvailable", "the optimizer has a plan");
+  private static final Condition HAS_PLAN =
+      new Condition(Status.PLANNED, true, "PlanAvailable", "the optimizer has a plan");
 
   private Statuses() {}
 
@@ -29,17 +30,13 @@ final class Statuses {
         OptionalInt.of(workload.running()),
         result.next().desired(),
         Status.Why.of(decision),
-        Status.Figures.of(decision.answer()),
+        Figures.of(decision.answer()),
         Optional.of(scaling(result)).filter(any -> !resource.isStatic()),
         List.of(
             resource.assists()
-                ? new Status.Condition(
-                    Status.READY,
-                    true,
-                    "Assisting",
-                    "the plan sets the minimum of the workload's autoscaler")
-                : new Status.Condition(
-                    Status.READY, true, "Planned", "the optimizer plans the count"),
+                ? Condition.ready(
+                    "Assisting", "the plan sets the minimum of the workload's autoscaler")
+                : Condition.ready("Planned", "the optimizer plans the count"),
             limit(resource, workload, result.isCorrectedBy(Rule.ROLLOUT)),
             HAS_PLAN));
   }
@@ -48,34 +45,30 @@ final class Statuses {
   static Status standingBy(
       Pass pass, OptionalInt desired, Optional<Decision> decision, Optional<NotReady> failure) {
     Autoscaler resource = pass.resource();
-    Status.Condition ready =
+    Condition ready =
         pass.pause()
-            .map(pause -> new Status.Condition(Status.READY, true, pause.reason(), pause.message()))
+            .map(pause -> Condition.ready(pause.reason(), pause.message()))
             .orElseGet(() ->
-                new Status.Condition(
-                    Status.READY,
-                    true,
-                    "Observing",
-                    "no count is changed until the mode is assist or serve"));
+                Condition.ready(
+                    "Observing", "no count is changed until the mode is assist or serve"));
     return new Status(
         resource.generation(),
         OptionalInt.of(pass.workload().running()),
         desired,
         decision.map(Status.Why::of).orElse(Status.Why.NONE),
-        decision.map(made -> Status.Figures.of(made.answer())).orElse(Status.Figures.UNKNOWN),
+        decision.map(made -> Figures.of(made.answer())).orElse(Map.of()),
         Optional.empty(),
         List.of(
             ready,
             pass.pause()
                 .filter(pause -> pause.reason().equals(Assistant.CONTESTED))
-                .map(pause ->
-                    new Status.Condition(Status.LIMITED, true, pause.reason(), pause.message()))
+                .map(pause -> Condition.limited(pause.reason(), pause.message()))
                 .orElseGet(() -> limit(resource, pass.workload(), false)),
             failure.map(cause -> condition(Status.PLANNED, false, cause)).orElse(HAS_PLAN)));
   }
 
-  private static Status.Condition condition(String type, boolean holds, NotReady cause) {
-    return new Status.Condition(type, holds, cause.reason().label, Failure.explain(cause));
+  private static Condition condition(String type, boolean holds, NotReady cause) {
+    return new Condition(type, holds, cause.reason().label, Failure.explain(cause));
   }
 
   /** Returns a written status as a controller leaves it behind. */
@@ -99,7 +92,7 @@ final class Statuses {
         workload.stream().mapToInt(Workload::running).findAny(),
         desired,
         Status.Why.NONE,
-        Status.Figures.UNKNOWN,
+        Map.of(),
         Optional.of(Status.Scaling.failed(message)).filter(any -> !resource.isStatic()),
         Stream.of(
                 Optional.of(condition(Status.READY, false, cause)),
@@ -125,29 +118,26 @@ final class Statuses {
   }
 
   /** An obstacle comes first, because it is also what keeps a rollout from ending. */
-  private static Status.Condition limit(
-      Autoscaler resource, Workload workload, boolean heldByRollout) {
+  private static Condition limit(Autoscaler resource, Workload workload, boolean heldByRollout) {
     return obstacle(workload)
         .orElseGet(() ->
             heldByRollout
-                ? new Status.Condition(
-                    Status.LIMITED,
-                    true,
+                ? Condition.limited(
                     "Rollout",
                     "no replica is removed until the rollout of "
                         + resource.target()
                         + " has ended")
-                : new Status.Condition(
+                : new Condition(
                     Status.LIMITED,
                     false,
                     "NotLimited",
                     "nothing in the cluster holds the count back"));
   }
 
-  private static Optional<Status.Condition> obstacle(Workload workload) {
+  private static Optional<Condition> obstacle(Workload workload) {
     return workload
         .pods()
         .obstacle()
-        .map(cause -> new Status.Condition(Status.LIMITED, true, cause.reason(), cause.message()));
+        .map(cause -> Condition.limited(cause.reason(), cause.message()));
   }
 }

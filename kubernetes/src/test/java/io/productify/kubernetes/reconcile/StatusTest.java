@@ -25,7 +25,7 @@ class StatusTest {
         OptionalInt.of(3),
         OptionalInt.of(3),
         new Status.Why("", reason),
-        Status.Figures.of(answer),
+        Figures.of(answer),
         Optional.of(Status.Scaling.at(3, "settled at 3")),
         List.of(new Status.Condition(Status.READY, true, "Planned", "")));
   }
@@ -59,7 +59,7 @@ class StatusTest {
             OptionalInt.empty(),
             OptionalInt.empty(),
             Status.Why.NONE,
-            Status.Figures.UNKNOWN,
+            Figures.of(Json.parse("{}")),
             Optional.empty(),
             List.of());
     assertThat(unknown.body(Json.parse(""), NOW).fields())
@@ -76,11 +76,26 @@ class StatusTest {
             OptionalInt.of(3),
             OptionalInt.of(3),
             new Status.Why("", ""),
-            Status.Figures.of(answer),
+            Figures.of(answer),
             Optional.empty(),
             List.of());
 
     assertThat(inside.body(Json.parse(""), NOW).is("countedInside")).isTrue();
     assertThat(status(1, 100, "").body(Json.parse(""), NOW).has("countedInside")).isFalse();
+  }
+
+  @Test
+  void aMeasuredLoadWithoutAShareYetIsWrittenOnlyOnce() {
+    Status status =
+        new Status(
+            1,
+            OptionalInt.of(3),
+            OptionalInt.of(3),
+            Status.Why.NONE,
+            Figures.of(Json.parse("{requests_per_second: 0, service_level: {measured: true}}")),
+            Optional.empty(),
+            List.of());
+
+    assertThat(status.agreesWith(status.body(Json.parse(""), NOW), true)).isTrue();
   }
 }
