@@ -41,15 +41,7 @@ final class OptimizerCertificate {
   /** By RFC 5280, this date means that a certificate does not expire. */
   private static final Instant NO_EXPIRY = Instant.parse("9999-12-31T23:59:59Z");
 
-  private final GeneratedSecret secret;
-  private final Path file;
-  private final Log log;
-
-  private OptimizerCertificate(GeneratedSecret secret, Path file, Log log) {
-    this.secret = secret;
-    this.file = file;
-    this.log = log;
-  }
+  private OptimizerCertificate() {}
 
   /**
    * Fills the Secret if it is empty, and returns a temporary file that follows its certificate. A
@@ -59,36 +51,33 @@ final class OptimizerCertificate {
     try {
       Path file = Files.createTempFile("optimizer", ".crt");
       file.toFile().deleteOnExit();
-      OptimizerCertificate certificate =
-          new OptimizerCertificate(
-              new GeneratedSecret(client, secretName, () -> generate(host)), file, log);
-      certificate.copy();
-      certificate.refreshLater();
+      GeneratedSecret secret = new GeneratedSecret(client, secretName, () -> generate(host));
+      copy(secret, file);
+      refreshLater(secret, file, log);
       return file;
     } catch (IOException e) {
       throw new Failure("--tls-secret needs a writable temporary directory: " + e.getMessage());
     }
   }
 
-  private void copy() throws IOException {
+  private static void copy(GeneratedSecret secret, Path file) throws IOException {
     String stored = secret.read(CERTIFICATE);
     if (!stored.equals(Files.readString(file))) {
       Files.writeString(file, stored);
     }
   }
 
-  private void refreshLater() {
-    CompletableFuture.delayedExecutor(REFRESH_SECONDS, TimeUnit.SECONDS).execute(this::refresh);
-  }
-
-  private void refresh() {
-    try {
-      copy();
-    } catch (IOException | Failure e) {
-      log.warn("--tls-secret", "the previous certificate stays in use: " + e.getMessage());
-    } finally {
-      refreshLater();
-    }
+  private static void refreshLater(GeneratedSecret secret, Path file, Log log) {
+    CompletableFuture.delayedExecutor(REFRESH_SECONDS, TimeUnit.SECONDS)
+        .execute(() -> {
+          try {
+            copy(secret, file);
+          } catch (IOException | Failure e) {
+            log.warn("--tls-secret", "the previous certificate stays in use: " + e.getMessage());
+          } finally {
+            refreshLater(secret, file, log);
+          }
+        });
   }
 
   /** Returns the content of a new Secret, with a certificate for this host name. */

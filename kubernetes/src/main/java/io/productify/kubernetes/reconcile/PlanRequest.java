@@ -29,6 +29,16 @@ record PlanRequest(
     Optional<Observation> observation,
     Optional<Assistance> assistance) {
 
+  /** The optimizer's parameters that have a field of their own in a spec, with its path. */
+  static final Map<String, String> OWN_FIELDS =
+      Map.of(
+          "service_level", "load/serviceLevel",
+          "max_wait", "load/maxWait",
+          "max_cpu_utilization", "load/maxCpuUtilization",
+          "node_static_servers", "static/numServers",
+          "node_percentage", "nodeShare/percentageOfNodesToUse",
+          "node_min_servers", "nodeShare/minServers");
+
   /** A share of the nodes and a static count jump to their target. */
   private static final int NO_RAMP = 10_000;
 
@@ -105,24 +115,11 @@ record PlanRequest(
     Json spec = resource.spec();
     Map<String, Object> overrides = new TreeMap<>();
     spec.at("load/parameters").fields().forEach((key, value) -> overrides.put(key, value.tree()));
-    Map.of(
-            "service_level",
-            "load/serviceLevel",
-            "max_wait",
-            "load/maxWait",
-            "max_cpu_utilization",
-            "load/maxCpuUtilization",
-            "node_static_servers",
-            "static/numServers",
-            "node_percentage",
-            "nodeShare/percentageOfNodesToUse",
-            "node_min_servers",
-            "nodeShare/minServers")
-        .forEach((key, path) -> {
-          if (spec.has(path)) {
-            overrides.put(key, spec.at(path).tree());
-          }
-        });
+    OWN_FIELDS.forEach((key, path) -> {
+      if (spec.has(path)) {
+        overrides.put(key, spec.at(path).tree());
+      }
+    });
     if (!resource.followsLoad()) {
       overrides.putAll(Map.of("max_scale_up", NO_RAMP, "max_scale_down", NO_RAMP));
     }

@@ -29,20 +29,11 @@ public final class Planner {
    */
   private static final Duration BACKOFF = Duration.ofSeconds(2);
 
-  private static final Map<String, String> FIELDS =
+  private static final Map<String, String> FIELDS_OF_THE_CHECK =
       Map.of(
-          "check.load",
-          "load.name",
-          "check.load_matchers",
-          "load.matchers",
-          "check.query",
-          "load.query",
-          "overrides.service_level",
-          "load.serviceLevel",
-          "overrides.max_wait",
-          "load.maxWait",
-          "overrides.max_cpu_utilization",
-          "load.maxCpuUtilization");
+          "check.load", "load.name",
+          "check.load_matchers", "load.matchers",
+          "check.query", "load.query");
 
   private final OptimizerClient client;
   private final Duration interval;
@@ -76,17 +67,12 @@ public final class Planner {
           "load.query can read the metrics of all namespaces: use load.name, or start the controller with --allow-queries");
     }
     // The schema cannot look into the parameters.
-    if (resource.spec().has("load/parameters/service_level")) {
-      throw new NotReady(
-          Reason.INVALID_SPEC, "set load.serviceLevel, not load.parameters.service_level");
-    }
-    if (resource.spec().has("load/parameters/max_wait")) {
-      throw new NotReady(Reason.INVALID_SPEC, "set load.maxWait, not load.parameters.max_wait");
-    }
-    if (resource.spec().has("load/parameters/max_cpu_utilization")) {
-      throw new NotReady(
-          Reason.INVALID_SPEC,
-          "set load.maxCpuUtilization, not load.parameters.max_cpu_utilization");
+    for (String parameter : resource.spec().at("load/parameters").fields().keySet()) {
+      String field = fieldOf("overrides." + parameter);
+      if (!field.equals("load.parameters." + parameter)) {
+        throw new NotReady(
+            Reason.INVALID_SPEC, "set %s, not load.parameters.%s".formatted(field, parameter));
+      }
     }
     Decision decision = ask(request.body(interval, nodes), false);
     Plan plan = decision.plan();
@@ -135,10 +121,8 @@ public final class Planner {
               canary.map(Target::name).orElse(""),
               "links",
               links));
-    } catch (CallFailure failure) {
-      throw explained(failure);
     } catch (Failure failure) {
-      throw new NotReady(Reason.OPTIMIZER_UNAVAILABLE, Failure.explain(failure));
+      throw explained(failure);
     }
   }
 
@@ -156,13 +140,11 @@ public final class Planner {
     }
     try {
       return client.plan(request, interval, dryRun);
-    } catch (CallFailure failure) {
-      if (failure.isUnanswered()) {
+    } catch (Failure failure) {
+      if (failure instanceof CallFailure call && call.isUnanswered()) {
         outage = Optional.of(new Outage(System.nanoTime(), Failure.explain(failure)));
       }
       throw explained(failure);
-    } catch (Failure failure) {
-      throw new NotReady(Reason.OPTIMIZER_UNAVAILABLE, Failure.explain(failure));
     }
   }
 
@@ -171,9 +153,11 @@ public final class Planner {
   }
 
   /** Names wrong fields as the spec does. */
-  static NotReady explained(CallFailure refusal) {
-    if (refusal.isUnanswered() || refusal.kind() == CallFailure.Kind.UNUSABLE_ANSWER) {
-      return new NotReady(Reason.OPTIMIZER_UNAVAILABLE, Failure.explain(refusal));
+  static NotReady explained(Failure failure) {
+    if (!(failure instanceof CallFailure refusal)
+        || refusal.isUnanswered()
+        || refusal.kind() == CallFailure.Kind.UNUSABLE_ANSWER) {
+      return new NotReady(Reason.OPTIMIZER_UNAVAILABLE, Failure.explain(failure));
     }
     if (refusal.violations().isEmpty()) {
       return refusal.error().has("message")
@@ -184,11 +168,16 @@ public final class Planner {
         Reason.INVALID_SPEC,
         refusal.violations().entrySet().stream()
             .map(wrong ->
-                FIELDS.getOrDefault(
-                        wrong.getKey(), wrong.getKey().replace("overrides.", "load.parameters."))
-                    + " "
-                    + wrong.getValue().split(", known are", 2)[0])
+                fieldOf(wrong.getKey()) + " " + wrong.getValue().split(", known are", 2)[0])
             .collect(Collectors.joining("; ")));
+  }
+
+  private static String fieldOf(String ofTheRequest) {
+    String own = PlanRequest.OWN_FIELDS.getOrDefault(ofTheRequest.replace("overrides.", ""), "");
+    return own.startsWith("load/")
+        ? own.replace('/', '.')
+        : FIELDS_OF_THE_CHECK.getOrDefault(
+            ofTheRequest, ofTheRequest.replace("overrides.", "load.parameters."));
   }
 
   /** Writes to the decision log. Never fails, because no count may depend on it. */
