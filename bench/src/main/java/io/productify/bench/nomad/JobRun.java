@@ -5,7 +5,6 @@ import com.sun.management.OperatingSystemMXBean;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.stand.Client;
 import io.productify.e2e.stand.Job;
-import io.productify.e2e.stand.NomadStand;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
@@ -122,9 +121,7 @@ final class JobRun {
   /** Returns the reason of the optimizer's newest plan for a job behind Traefik. */
   String reason() {
     try {
-      return NomadStand.ask(optimizer, "/applications/-/" + name() + "@nomad")
-          .path("reason")
-          .asText();
+      return optimizer.ask("/applications/-/" + name() + "@nomad").path("reason").asText();
     } catch (UncheckedIOException e) {
       return "the optimizer did not respond: " + e.getCause();
     }
@@ -142,9 +139,7 @@ final class JobRun {
   private String claim() {
     JsonNode level;
     try {
-      level =
-          NomadStand.ask(optimizer, "/applications?q=" + name())
-              .at("/applications/0/service_level");
+      level = optimizer.ask("/applications?q=" + name()).at("/applications/0/service_level");
     } catch (UncheckedIOException e) {
       // The client's result is worth printing without it.
       return "did not respond: " + e.getCause();

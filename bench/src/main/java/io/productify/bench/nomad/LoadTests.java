@@ -44,7 +44,7 @@ record LoadTests(NomadStand stand, Parts parts, Duration length) {
                 job,
                 Arrivals.poisson(
                     begin, begin.plus(length), any -> MixedRequests.PER_WORKER * server.workers()),
-                MixedRequests.TIMEOUT,
+                MixedRequests.PATIENCE,
                 MixedRequests.queries(server, () -> MixedRequests.SLOWEST))));
     Map<Server, Integer> needs = new EnumMap<>(Server.class);
     jobs.forEach((job, server) -> {

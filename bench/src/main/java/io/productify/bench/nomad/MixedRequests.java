@@ -1,5 +1,6 @@
 package io.productify.bench.nomad;
 
+import io.productify.e2e.stand.Client;
 import java.time.Duration;
 import java.util.Random;
 import java.util.function.DoubleSupplier;
@@ -11,7 +12,7 @@ import java.util.function.Supplier;
  */
 final class MixedRequests {
 
-  static final Duration TIMEOUT = Duration.ofSeconds(10);
+  static final Client.Patience PATIENCE = new Client.Patience(Duration.ofSeconds(10), 0);
   static final Duration STREAM = Duration.ofSeconds(30);
 
   /** The steady requests per second for each worker of one replica. They keep 2.1 replicas busy. */

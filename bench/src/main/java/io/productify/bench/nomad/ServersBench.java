@@ -187,7 +187,7 @@ public final class ServersBench {
         stand.client(
             job,
             Arrivals.poisson(begin.minus(LEAD), Instant.MAX, hour::requestsPerSecond),
-            MixedRequests.TIMEOUT,
+            MixedRequests.PATIENCE,
             MixedRequests.queries(server, () -> MixedRequests.drift(hour.minuteOf(Instant.now()))));
     return new JobRun(stand.optimizer(), job, client, hour);
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.e2e.stand.Answer;
 import io.productify.e2e.stand.Job.Life;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,12 +20,12 @@ class ScoreTest {
   void aGoodRequestGot2xx() {
     List<Answer> answers =
         List.of(
-            new Answer(at(9), 200, Duration.ZERO),
-            new Answer(at(10), 200, Duration.ofMillis(1000)),
-            new Answer(at(11), 200, Duration.ofMillis(1001)),
-            new Answer(at(12), 503, Duration.ZERO),
-            new Answer(at(13), 0, Duration.ZERO),
-            new Answer(at(20), 200, Duration.ZERO));
+            new Answer(at(9), 200),
+            new Answer(at(10), 200),
+            new Answer(at(11), 200),
+            new Answer(at(12), 503),
+            new Answer(at(13), 0),
+            new Answer(at(20), 200));
 
     Score score = Score.between(answers, List.of(), at(10), at(20));
 

@@ -7,11 +7,4 @@ import com.fasterxml.jackson.databind.JsonNode;
  *
  * @param meta what Nomad would show beside the scaling event
  */
-public record Action(Direction direction, long count, String reason, JsonNode meta) {
-  /** Which way the count goes. */
-  public enum Direction {
-    NONE,
-    DOWN,
-    UP
-  }
-}
+public record Action(long count, String reason, JsonNode meta) {}

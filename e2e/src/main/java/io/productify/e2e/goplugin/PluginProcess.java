@@ -1,6 +1,5 @@
 package io.productify.e2e.goplugin;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.Timestamp;
@@ -14,7 +13,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.Launch;
-import io.productify.e2e.process.NotInTimeException;
+import io.productify.e2e.process.Unchecked;
 import io.productify.strategy.goplugin.wire.Empty;
 import io.productify.strategy.goplugin.wire.GRPCControllerGrpc;
 import io.productify.strategy.wire.BasePluginServiceGrpc;
@@ -37,9 +36,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A strategy plugin that is started and called as the Nomad Autoscaler agent does: with a cookie in
@@ -67,8 +63,8 @@ public final class PluginProcess implements AutoCloseable {
           "PLUGIN_MAX_PORT",
           "25000");
 
-  private static final Pattern HANDSHAKE_LINE =
-      Pattern.compile("1\\|1\\|unix\\|([^|]+)\\|grpc(\\|.*)?");
+  /** The socket is the fourth field. */
+  private static final String HANDSHAKE_LINE = "^1\\|1\\|unix\\|[^|]+\\|grpc";
 
   private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(2);
 
@@ -92,41 +88,25 @@ public final class PluginProcess implements AutoCloseable {
 
   /** Starts the plugin, checks that it is a strategy of this name, and configures it. */
   public static PluginProcess start(Launch launch, Map<String, String> config) {
-    ChildProcess process = exec(launch);
+    ChildProcess process = ChildProcess.start(launch.with(HANDSHAKE));
     try {
-      Path socket = socket(process.firstOutputLine(Await.LIMIT));
+      Path socket = Path.of(process.awaitLine(0, HANDSHAKE_LINE).split("\\|", -1)[3]);
       PluginProcess plugin = new PluginProcess(process, socket);
       plugin.introduce(launch.name(), config);
       return plugin;
-    } catch (PluginException | NotInTimeException | StatusRuntimeException e) {
+    } catch (RuntimeException e) {
       process.close();
-      throw new PluginException("the plugin did not start: " + e.getMessage(), e);
+      throw new IllegalStateException("the plugin did not start: " + e.getMessage(), e);
     }
-  }
-
-  /** The socket in the first line of output: {@code 1|1|unix|SOCKET|grpc|...}. */
-  private static Path socket(String line) {
-    Matcher handshake = HANDSHAKE_LINE.matcher(line);
-    if (!handshake.matches()) {
-      throw new PluginException(
-          "the plugin's first line is not a handshake (1|1|unix|PATH|grpc|): '" + line + "'");
-    }
-    return Path.of(handshake.group(1));
   }
 
   /** The JVM that a plugin's launcher runs now; none between the end of one and the next start. */
   public static Optional<ProcessHandle> jvm(ProcessHandle launcher) {
-    try (Stream<ProcessHandle> children = launcher.children()) {
-      return children
-          .filter(ProcessHandle::isAlive)
-          .filter(child -> child.info().command().orElse("").endsWith("/java"))
-          .findFirst();
-    }
-  }
-
-  /** Starts the program as an agent does, without calling it. */
-  public static ChildProcess exec(Launch launch) {
-    return ChildProcess.start(launch.with(HANDSHAKE));
+    return launcher
+        .children()
+        .filter(ProcessHandle::isAlive)
+        .filter(child -> child.info().command().orElse("").endsWith("/java"))
+        .findFirst();
   }
 
   private void introduce(String name, Map<String, String> config) {
@@ -135,7 +115,8 @@ public final class PluginProcess implements AutoCloseable {
             .withDeadlineAfter(Await.LIMIT.toMillis(), TimeUnit.MILLISECONDS);
     PluginInfoResponse info = base.pluginInfo(PluginInfoRequest.getDefaultInstance());
     if (info.getType() != PluginType.PLUGIN_TYPE_STRATEGY || !info.getName().equals(name)) {
-      throw new PluginException("it says it is " + info.getName() + " (" + info.getType() + ")");
+      throw new IllegalStateException(
+          "it says it is " + info.getName() + " (" + info.getType() + ")");
     }
     base.setConfig(SetConfigRequest.newBuilder().putAllConfig(config).build());
   }
@@ -153,15 +134,13 @@ public final class PluginProcess implements AutoCloseable {
             .addTimestampedMetric(metric(evaluation.value()))
             .setCount(running)
             .build();
-    try {
-      return action(
-          StrategyPluginServiceGrpc.newBlockingStub(channel)
-              .withDeadlineAfter(Await.LIMIT.toMillis(), TimeUnit.MILLISECONDS)
-              .run(request)
-              .getAction());
-    } catch (StatusRuntimeException e) {
-      throw new PluginException("the plugin refused an evaluation: " + e.getStatus(), e);
-    }
+    ScalingAction action =
+        StrategyPluginServiceGrpc.newBlockingStub(channel)
+            .withDeadlineAfter(Await.LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+            .run(request)
+            .getAction();
+    JsonNode meta = Unchecked.io(() -> JSON.readTree(action.getMeta().getValue().toStringUtf8()));
+    return new Action(action.getCount(), action.getReason(), meta);
   }
 
   private static ScalingPolicyCheck check(Evaluation evaluation) {
@@ -185,30 +164,6 @@ public final class PluginProcess implements AutoCloseable {
         .setTimestamp(Timestamp.newBuilder().setSeconds(Instant.now().getEpochSecond()))
         .setValue(value)
         .build();
-  }
-
-  private static Action action(ScalingAction action) {
-    Action.Direction direction =
-        switch (action.getDirection()) {
-          case SCALING_DIRECTION_NONE -> Action.Direction.NONE;
-          case SCALING_DIRECTION_DOWN -> Action.Direction.DOWN;
-          case SCALING_DIRECTION_UP -> Action.Direction.UP;
-          case SCALING_DIRECTION_UNSPECIFIED, UNRECOGNIZED ->
-              throw new PluginException("the plugin gave no direction");
-        };
-    return new Action(direction, action.getCount(), action.getReason(), meta(action));
-  }
-
-  private static JsonNode meta(ScalingAction action) {
-    if (!action.hasMeta()) {
-      return JSON.createObjectNode();
-    }
-    String text = action.getMeta().getValue().toStringUtf8();
-    try {
-      return JSON.readTree(text);
-    } catch (JsonProcessingException e) {
-      throw new PluginException("the plugin's meta is not JSON: " + text, e);
-    }
   }
 
   /** Ends it as the agent does: it calls shutdown, waits 2 s, and kills it. */

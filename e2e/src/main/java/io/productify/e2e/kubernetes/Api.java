@@ -2,21 +2,17 @@ package io.productify.e2e.kubernetes;
 
 import io.productify.client.Failure;
 import io.productify.client.Json;
+import io.productify.client.Tls;
+import io.productify.client.TlsFiles;
 import io.productify.e2e.process.Await;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.util.Map;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import java.util.Optional;
 
 /** The administrator's requests to the API server. Thread-safe. */
 final class Api {
@@ -34,25 +30,10 @@ final class Api {
     this.client =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .sslContext(trusting(certificates))
+            .sslContext(
+                TlsFiles.context(new Tls(Optional.of(certificates), Optional.empty()))
+                    .orElseThrow())
             .build();
-  }
-
-  private static SSLContext trusting(Path certificates) {
-    try (InputStream pem = Files.newInputStream(certificates)) {
-      KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-      store.load(null, null);
-      store.setCertificateEntry(
-          "server", CertificateFactory.getInstance("X.509").generateCertificate(pem));
-      TrustManagerFactory trust =
-          TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-      trust.init(store);
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, trust.getTrustManagers(), null);
-      return context;
-    } catch (IOException | GeneralSecurityException e) {
-      throw new IllegalStateException(certificates + " cannot be trusted", e);
-    }
   }
 
   Json get(String path) {

@@ -7,8 +7,7 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.productify.e2e.process.Unchecked;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /** etcd, API server, controller manager and scheduler on the loopback interface, with RBAC on. */
 public final class ControlPlane {
@@ -234,11 +232,10 @@ public final class ControlPlane {
 
   /** Returns the controller's requests so far, as the API server has recorded them. */
   public List<Json> audit() {
-    try (Stream<String> lines = Files.lines(scene.path("audit.log"))) {
-      return lines.map(Json::parse).filter(request -> request.has("verb")).toList();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Unchecked.io(() -> Files.readAllLines(scene.path("audit.log"))).stream()
+        .map(Json::parse)
+        .filter(request -> request.has("verb"))
+        .toList();
   }
 
   /**

@@ -3,27 +3,28 @@ package io.productify.e2e.kubernetes;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.productify.client.Json;
-import io.productify.e2e.parts.Scene;
+import io.productify.client.Tls;
+import io.productify.client.TlsFiles;
 import io.productify.e2e.process.Await;
+import io.productify.e2e.process.LocalServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToDoubleFunction;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 
 /** The external metrics API of a cluster, from which real HPAs read the load of their workloads. */
 public final class ExternalMetrics {
 
   private static final String API = "external.metrics.k8s.io/v1beta1";
-  private static final String PASSWORD = "only-here";
+  private static final String DISCOVERY =
+      """
+      {"kind": "APIResourceList", "apiVersion": "v1", "groupVersion": "%s", "resources": []}
+      """;
+  private static final String VALUE =
+      """
+      {"kind": "ExternalMetricValueList", "apiVersion": "%s", "items": [{"metricName": "%s", "value": "%sm"}]}
+      """;
 
   private ExternalMetrics() {}
 
@@ -32,11 +33,16 @@ public final class ExternalMetrics {
    *
    * @param metric returns the value of a metric by its name
    */
-  public static void serve(ControlPlane plane, ToDoubleFunction<String> metric)
-      throws IOException, GeneralSecurityException {
+  public static void serve(ControlPlane plane, ToDoubleFunction<String> metric) throws IOException {
     HttpsServer server =
         HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(selfSigned(plane.scene)));
+    // Nothing checks the certificate, so that of the API server will do.
+    Tls.Client own =
+        new Tls.Client(
+            plane.scene.path("tls/apiserver.crt"), plane.scene.path("tls/apiserver.key"));
+    server.setHttpsConfigurator(
+        new HttpsConfigurator(
+            TlsFiles.context(new Tls(Optional.empty(), Optional.of(own))).orElseThrow()));
     server.createContext("/apis/" + API, exchange -> answer(exchange, metric));
     server.start();
     plane.scene.own(() -> server.stop(0));
@@ -59,64 +65,14 @@ public final class ExternalMetrics {
     Await.until("the external metrics", () -> plane.api.has("/apis/" + API));
   }
 
-  private static SSLContext selfSigned(Scene scene) throws IOException, GeneralSecurityException {
-    Path file = scene.path("metrics.p12");
-    String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-    scene
-        .start(
-            "keytool",
-            List.of(
-                keytool,
-                "-genkeypair",
-                "-keyalg",
-                "EC",
-                "-dname",
-                "CN=metrics",
-                "-storepass",
-                PASSWORD,
-                "-keystore",
-                file.toString()),
-            Map.of())
-        .awaitExit();
-    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray()), PASSWORD.toCharArray());
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), null, null);
-    return context;
-  }
-
   private static void answer(HttpExchange exchange, ToDoubleFunction<String> metric)
       throws IOException {
     String path = exchange.getRequestURI().getPath();
     String name = path.substring(path.lastIndexOf('/') + 1);
-    Map<String, Object> object =
+    String body =
         path.endsWith(API)
-            ? Map.of(
-                "kind",
-                "APIResourceList",
-                "apiVersion",
-                "v1",
-                "groupVersion",
-                API,
-                "resources",
-                List.of())
-            : Map.of(
-                "kind",
-                "ExternalMetricValueList",
-                "apiVersion",
-                API,
-                "items",
-                List.of(
-                    Map.of(
-                        "metricName",
-                        name,
-                        "value",
-                        Math.round(1000 * metric.applyAsDouble(name)) + "m")));
-    try (exchange) {
-      byte[] body = Json.of(object).toString().getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("Content-Type", "application/json");
-      exchange.sendResponseHeaders(200, body.length);
-      exchange.getResponseBody().write(body);
-    }
+            ? DISCOVERY.formatted(API)
+            : VALUE.formatted(API, name, Math.round(1000 * metric.applyAsDouble(name)));
+    LocalServer.answer(exchange, 200, LocalServer.JSON, body);
   }
 }

@@ -8,8 +8,7 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.productify.e2e.process.Unchecked;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,16 +47,12 @@ public final class Installation {
     }
 
     public long counter(String series) {
-      try {
-        return Http.get("http://127.0.0.1:" + port + "/metrics")
-            .lines()
-            .filter(line -> line.startsWith(series + " "))
-            .mapToLong(line -> Long.parseLong(line.substring(series.length() + 1)))
-            .findAny()
-            .orElseThrow();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      return Unchecked.io(() -> Http.get("http://127.0.0.1:" + port + "/metrics"))
+          .lines()
+          .filter(line -> line.startsWith(series + " "))
+          .mapToLong(line -> Long.parseLong(line.substring(series.length() + 1)))
+          .findAny()
+          .orElseThrow();
     }
   }
 
@@ -121,10 +116,6 @@ public final class Installation {
 
   /** Reads a path of the optimizer's API. */
   Json askOptimizer(String path) {
-    try {
-      return Json.parse(Http.get(optimizer.address() + path, token));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return Json.parse(Unchecked.io(() -> Http.get(optimizer.address() + path, token)));
   }
 }

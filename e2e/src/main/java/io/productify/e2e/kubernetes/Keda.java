@@ -3,8 +3,7 @@ package io.productify.e2e.kubernetes;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.productify.e2e.process.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,14 +17,15 @@ final class Keda {
   /** Installs its definitions, and starts it. */
   static ChildProcess start(ControlPlane plane) {
     Scene scene = plane.scene;
-    Path parts = scene.parts().home().resolve("e2e/.parts");
-    plane.run("kubectl", "apply --server-side -f " + parts.resolve("keda-crds")).orThrow();
+    plane
+        .run("kubectl", "apply --server-side -f " + scene.parts().installed("keda-crds"))
+        .orThrow();
     plane.run("kubectl", "wait --for=condition=Established --timeout=5m crd --all").orThrow();
     ChildProcess operator =
         scene.start(
             "keda",
             List.of(
-                parts.resolve("keda").toString(),
+                scene.parts().installed("keda").toString(),
                 "--kubeconfig=" + plane.kubeconfig,
                 "--cert-dir=" + certificates(scene),
                 "--enable-webhook-patching=false",
@@ -45,14 +45,11 @@ final class Keda {
 
   /** It does not start without a certificate, and any will do. */
   private static Path certificates(Scene scene) {
-    try {
-      String chain = Files.readString(scene.path("tls/apiserver.crt"));
-      scene.write("keda-tls/ca.crt", chain);
-      scene.write("keda-tls/tls.crt", chain);
-      scene.write("keda-tls/tls.key", Files.readString(scene.path("tls/apiserver.key")));
-      return scene.path("keda-tls");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String chain = Unchecked.io(() -> Files.readString(scene.path("tls/apiserver.crt")));
+    scene.write("keda-tls/ca.crt", chain);
+    scene.write("keda-tls/tls.crt", chain);
+    scene.write(
+        "keda-tls/tls.key", Unchecked.io(() -> Files.readString(scene.path("tls/apiserver.key"))));
+    return scene.path("keda-tls");
   }
 }

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -30,12 +29,11 @@ final class Kubelet implements AutoCloseable {
   private final Api api;
   private final Map<String, Instant> placed = new HashMap<>();
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-  private final ScheduledFuture<?> rounds;
 
   Kubelet(Api api) {
     this.api = api;
     api.create("/api/v1/nodes", NODE);
-    rounds = thread.scheduleWithFixedDelay(this::startPods, 0, 250, TimeUnit.MILLISECONDS);
+    var _ = thread.scheduleWithFixedDelay(this::startPods, 0, 250, TimeUnit.MILLISECONDS);
   }
 
   private void startPods() {
@@ -63,7 +61,6 @@ final class Kubelet implements AutoCloseable {
 
   @Override
   public void close() {
-    rounds.cancel(true);
-    thread.shutdown();
+    thread.shutdownNow();
   }
 }

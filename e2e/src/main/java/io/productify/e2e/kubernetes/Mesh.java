@@ -1,12 +1,9 @@
 package io.productify.e2e.kubernetes;
 
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.productify.client.Failure;
 import io.productify.client.Json;
 import io.productify.e2e.process.LocalServer;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -15,7 +12,6 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
@@ -31,10 +27,9 @@ public final class Mesh implements AutoCloseable {
   private static final String SERIES =
       "istio_requests_total{reporter=\"destination\",destination_workload=\"%s\",destination_workload_namespace=\"%s\",response_code=\"%s\"} %s\n";
 
-  private final HttpServer server = LocalServer.open();
+  private final HttpServer server;
   private final Map<Workload, Traffic> traffic = new ConcurrentHashMap<>();
   private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-  private final ScheduledFuture<?> ticks;
   private final Api api;
   private volatile Map<String, Json> deployments = Map.of();
 
@@ -48,9 +43,8 @@ public final class Mesh implements AutoCloseable {
    */
   Mesh(Api api, Duration period) {
     this.api = api;
-    server.createContext("/metrics", this::answer);
-    server.start();
-    ticks = thread.scheduleWithFixedDelay(this::look, 0, period.toMillis(), TimeUnit.MILLISECONDS);
+    server = LocalServer.exporting(this::metrics);
+    var _ = thread.scheduleWithFixedDelay(this::look, 0, period.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   int port() {
@@ -109,7 +103,7 @@ public final class Mesh implements AutoCloseable {
     });
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
+  private String metrics() {
     advance();
     StringBuilder text = new StringBuilder();
     traffic.forEach((workload, one) -> {
@@ -123,18 +117,12 @@ public final class Mesh implements AutoCloseable {
       text.append(
           SERIES.formatted(workload.name(), workload.namespace(), 503, (long) sum.failed()));
     });
-    try (exchange) {
-      byte[] body = text.toString().getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
-      exchange.sendResponseHeaders(200, body.length);
-      exchange.getResponseBody().write(body);
-    }
+    return text.toString();
   }
 
   @Override
   public void close() {
-    ticks.cancel(true);
-    thread.shutdown();
+    thread.shutdownNow();
     server.stop(0);
   }
 }

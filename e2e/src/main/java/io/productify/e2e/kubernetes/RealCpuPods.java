@@ -1,11 +1,10 @@
 package io.productify.e2e.kubernetes;
 
+import io.productify.e2e.parts.Claims;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code make e2e PLATFORM=cpu}: real pods are scaled by their CPU alone, while a client sends
@@ -32,16 +31,12 @@ public final class RealCpuPods {
 
   private RealCpuPods() {}
 
-  public static void main(String[] arguments) throws IOException {
-    List<String> faults;
-    try (Scene scene = new Scene(Parts.fromSystemProperties(), "cpu-pods")) {
-      faults = play(scene);
-    }
-    System.out.println(faults.isEmpty() ? "everything held" : "not true: " + faults);
-    System.exit(faults.isEmpty() ? 0 : 1);
+  public static void main(String[] arguments) {
+    Scene scene = new Scene(Parts.fromSystemProperties(), "cpu-pods");
+    Claims.exitAfter(scene, () -> play(scene));
   }
 
-  private static List<String> play(Scene scene) {
+  private static Claims play(Scene scene) {
     RealNode node = new RealNode(scene);
     ControlPlane plane = node.plane;
     plane.api.patch("/apis/apps/v1/namespaces/default/deployments/shop", BURNING);
@@ -62,7 +57,8 @@ public final class RealCpuPods {
     shoppers.judge("rise", ERROR_BUDGET, () -> shoppers.play(Duration.ofMinutes(4), HIGH));
     shoppers.judge("peak", ERROR_BUDGET, () -> shoppers.play(Duration.ofMinutes(2), HIGH));
     System.out.println(node.kubectl("get pfy -o wide"));
-    shoppers.expect(shop.replicas() >= HIGH / 7, "the pods are below their ceiling at the peak");
+    shoppers.claims.expect(
+        shop.replicas() >= HIGH / 7, "the pods are below their ceiling at the peak");
     shoppers.judgeFall(
         "fall",
         ERROR_BUDGET,
@@ -73,6 +69,6 @@ public final class RealCpuPods {
           shoppers.play(Duration.ofSeconds(30), LOW);
         });
     System.out.println(node.kubectl("get pfy -o wide"));
-    return shoppers.faults();
+    return shoppers.claims;
   }
 }

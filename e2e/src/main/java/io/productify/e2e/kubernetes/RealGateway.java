@@ -1,12 +1,11 @@
 package io.productify.e2e.kubernetes;
 
+import io.productify.e2e.parts.Claims;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * {@code make e2e PLATFORM=gateway}: the label finds the load behind an HTTPRoute, and a client
@@ -46,16 +45,12 @@ public final class RealGateway {
     shoppers = scene.own(new Shoppers(shop, NIGHT, Shoppers.RATE_OF_A_POD));
   }
 
-  public static void main(String[] arguments) throws IOException, GeneralSecurityException {
-    List<String> faults;
-    try (Scene scene = new Scene(Parts.fromSystemProperties(), "gateway")) {
-      faults = new RealGateway(scene).play();
-    }
-    System.out.println(faults.isEmpty() ? "everything held" : "not true: " + faults);
-    System.exit(faults.isEmpty() ? 0 : 1);
+  public static void main(String[] arguments) {
+    Scene scene = new Scene(Parts.fromSystemProperties(), "gateway");
+    Claims.exitAfter(scene, () -> new RealGateway(scene).play());
   }
 
-  private List<String> play() throws IOException, GeneralSecurityException {
+  private Claims play() throws IOException {
     ExternalMetrics.serve(plane, name -> shoppers.rate());
     String hpa =
         shop.addHpa(
@@ -66,17 +61,18 @@ public final class RealGateway {
     days("the first day", 1);
     long alone = days("the HPA alone", 2);
     node.kubectl("label namespace default productify.io/mode=assist --overwrite");
-    shoppers.expect(days("assisted", 2) < alone, "fewer requests fail than under the HPA alone");
+    shoppers.claims.expect(
+        days("assisted", 2) < alone, "fewer requests fail than under the HPA alone");
 
     plane.api.patch(
         shop.resources() + "/hpa-shop",
         "{'metadata':{'annotations':{'productify.io/paused-replicas':'9'}}}");
     Await.until("a raised minimum", () -> plane.api.get(hpa).number("spec/minReplicas") == 9);
     plane.run("helm", "uninstall productify --namespace productify").orThrow();
-    shoppers.expect(
+    shoppers.claims.expect(
         plane.api.get(hpa).number("spec/minReplicas") == 2,
         "a plain uninstall restores the minimum");
-    return shoppers.faults();
+    return shoppers.claims;
   }
 
   private void label() {
@@ -89,7 +85,8 @@ public final class RealGateway {
     String reason = made.awaitStatus(status -> status.has("loadReason")).text("loadReason");
     String load = plane.api.get(made.resource()).text("spec/load/name");
     System.out.println(load + ": " + reason);
-    shoppers.expect(load.endsWith("@kubernetesgateway"), "the label finds the load of the route");
+    shoppers.claims.expect(
+        load.endsWith("@kubernetesgateway"), "the label finds the load of the route");
   }
 
   /** Returns the requests that have failed. */

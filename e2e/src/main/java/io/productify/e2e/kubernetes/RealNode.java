@@ -4,6 +4,7 @@ import io.productify.client.Json;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.ChildProcess;
+import io.productify.e2e.process.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -61,15 +62,16 @@ final class RealNode {
   private void publish() {
     start("docker-registry serve " + file("registry.yml")).awaitLine(0, "listening on");
     Path charts = scene.emptyDirectory("charts");
-    run(home("deploy/pack-chart") + " " + charts + " " + PUBLISHED);
+    start(home("deploy/pack-chart") + " " + charts + " " + PUBLISHED).awaitSuccess();
     try (Stream<Path> packed = Files.list(charts)) {
-      run(
-          "env PATH=%s:/usr/sbin:/usr/bin %s %s %s"
-              .formatted(
-                  part("conda-kubernetes/bin"),
-                  home("deploy/push"),
-                  packed.findAny().orElseThrow(),
-                  home("e2e/target/images")));
+      start(
+              "env PATH=%s:/usr/sbin:/usr/bin %s %s %s"
+                  .formatted(
+                      part("conda-kubernetes/bin"),
+                      home("deploy/push"),
+                      packed.findAny().orElseThrow(),
+                      home("e2e/target/images")))
+          .awaitSuccess();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -121,26 +123,16 @@ final class RealNode {
 
   /** Returns the series that Prometheus has for a query. */
   List<Json> query(String promQl) {
-    try {
-      return Json.parse(
-              Http.get(
-                  "http://"
-                      + ADDRESS
-                      + ":9090/api/v1/query?query="
-                      + URLEncoder.encode(promQl, StandardCharsets.UTF_8)))
-          .list("data/result");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String url =
+        "http://"
+            + ADDRESS
+            + ":9090/api/v1/query?query="
+            + URLEncoder.encode(promQl, StandardCharsets.UTF_8);
+    return Json.parse(Unchecked.io(() -> Http.get(url))).list("data/result");
   }
 
   private void ctr(String arguments) {
-    run("ctr --namespace k8s.io " + arguments);
-  }
-
-  private void run(String line) {
-    ChildProcess process = start(line);
-    new ControlPlane.Result(process.awaitExit().orElseThrow(), process.log().tail(5)).orThrow();
+    start("ctr --namespace k8s.io " + arguments).awaitSuccess();
   }
 
   private ChildProcess start(String line) {
@@ -152,7 +144,7 @@ final class RealNode {
   }
 
   private Path part(String name) {
-    return home("e2e/.parts/" + name);
+    return scene.parts().installed(name);
   }
 
   private Path home(String path) {
@@ -161,11 +153,7 @@ final class RealNode {
 
   /** Copies a file into the scene, whose directory takes the place of $SCENE. */
   private Path file(String name) {
-    try {
-      String text = edit.apply(Files.readString(home("e2e/pods/" + name)));
-      return scene.write("node/" + name, text.replace("$SCENE", scene.directory().toString()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    String text = edit.apply(scene.parts().read("e2e/pods/" + name));
+    return scene.write("node/" + name, text.replace("$SCENE", scene.directory().toString()));
   }
 }

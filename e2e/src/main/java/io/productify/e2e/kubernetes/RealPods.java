@@ -1,13 +1,13 @@
 package io.productify.e2e.kubernetes;
 
 import io.productify.client.Json;
+import io.productify.e2e.parts.Claims;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.PostgresqlServer;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,16 +37,12 @@ public final class RealPods {
     shoppers = scene.own(new Shoppers(shop, 50, Shoppers.RATE_OF_A_POD));
   }
 
-  public static void main(String[] arguments) throws IOException, GeneralSecurityException {
-    List<String> faults;
-    try (Scene scene = new Scene(Parts.fromSystemProperties(), "pods")) {
-      faults = new RealPods(scene).play();
-    }
-    System.out.println(faults.isEmpty() ? "everything held" : "not true: " + faults);
-    System.exit(faults.isEmpty() ? 0 : 1);
+  public static void main(String[] arguments) {
+    Scene scene = new Scene(Parts.fromSystemProperties(), "pods");
+    Claims.exitAfter(scene, () -> new RealPods(scene).play());
   }
 
-  private List<String> play() throws IOException, GeneralSecurityException {
+  private Claims play() throws IOException {
     ExternalMetrics.serve(plane, name -> shoppers.rate());
     shop.addHpa(HPA, HPA_TARGET);
     shoppers.judge("install", 0, this::install);
@@ -58,7 +54,7 @@ public final class RealPods {
     shoppers.judge("upgrade", ERROR_BUDGET, this::upgrade);
     shoppers.judge("failover", ERROR_BUDGET, this::failOver);
     shoppers.judge("back to the HPA", 0, this::goBack);
-    return shoppers.faults();
+    return shoppers.claims;
   }
 
   private void install() {
@@ -73,14 +69,14 @@ public final class RealPods {
     Await.until(
         "a rate",
         () -> !node.query("rate(traefik_router_requests_total[5m] offset 30s)").isEmpty());
-    shoppers.expect(
+    shoppers.claims.expect(
         !node.query("max(jvm_memory_max_bytes{area='heap'}) < 2^30").isEmpty(),
         "the heap is within the memory limit");
   }
 
   private void observe() {
     String doctor = IN_OPTIMIZER + "/opt/optimizer/optimizer doctor";
-    shoppers.expect(node.kubectl(doctor).contains(LOAD), "doctor lists the load");
+    shoppers.claims.expect(node.kubectl(doctor).contains(LOAD), "doctor lists the load");
     String advice = node.kubectl(doctor + " --load " + LOAD + " --app shop --namespace default");
     System.out.println(advice);
     plane.apply(advice.substring(advice.indexOf("apiVersion"))).orThrow();
@@ -92,7 +88,7 @@ public final class RealPods {
     crashing.awaitCondition("CrashLoopBackOff");
     System.out.println(node.kubectl("get pfy"));
     node.kubectl("delete pfy,deployment unpulled crashing");
-    shoppers.expect(plane.scales(shop).isEmpty(), "in observe mode no count is written");
+    shoppers.claims.expect(plane.scales(shop).isEmpty(), "in observe mode no count is written");
   }
 
   private Workload broken(String name, String image) {
@@ -120,7 +116,7 @@ public final class RealPods {
     node.kill(optimizers().get(0));
     awaitPlanAfter(Instant.now());
     String left = node.kubectl(IN_OPTIMIZER + "find /tmp -type f -o -path /tmp/*/*");
-    shoppers.expect(
+    shoppers.claims.expect(
         left.lines().count() <= 1, "/tmp has only the folder of the new process: " + left);
   }
 
@@ -134,8 +130,8 @@ public final class RealPods {
                 + ",optimizer.podSecurityContext.runAsUser=1000680000,optimizer.podSecurityContext.fsGroup=1000680000")
         .orThrow();
     awaitPlanAfter(Instant.now());
-    shoppers.expect(plane.token().equals(token), "the token stays");
-    shoppers.expect(
+    shoppers.claims.expect(plane.token().equals(token), "the token stays");
+    shoppers.claims.expect(
         ask(optimizers().get(0), "/decisions?limit=1000").toString().contains("observe mode"),
         "the first decisions are still there");
   }
@@ -155,7 +151,7 @@ public final class RealPods {
     Instant since = Instant.now();
     awaitPlanAfter(since.plusSeconds(60));
     List<Json> planning = planningAfter(since);
-    shoppers.expect(
+    shoppers.claims.expect(
         optimizers().size() == 2 && planning.size() == 1,
         "the shop stays on one of two optimizers");
     node.kubectl("-n productify delete pod " + planning.get(0).text("metadata/name"));

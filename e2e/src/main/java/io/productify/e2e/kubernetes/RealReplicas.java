@@ -1,10 +1,10 @@
 package io.productify.e2e.kubernetes;
 
 import io.productify.client.Json;
+import io.productify.e2e.parts.Claims;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -64,31 +64,27 @@ public final class RealReplicas {
     Await.until("a warm pod", () -> node.plane.api.get(shop.resource()).has("status/cpuPercent"));
   }
 
-  public static void main(String[] arguments) throws IOException {
-    List<String> faults;
-    try (Scene scene = new Scene(Parts.fromSystemProperties(), "replicas")) {
-      faults = new RealReplicas(scene).play();
-    }
-    System.out.println(faults.isEmpty() ? "everything held" : "not true: " + faults);
-    System.exit(faults.isEmpty() ? 0 : 1);
+  public static void main(String[] arguments) {
+    Scene scene = new Scene(Parts.fromSystemProperties(), "replicas");
+    Claims.exitAfter(scene, () -> new RealReplicas(scene).play());
   }
 
-  private List<String> play() {
+  private Claims play() {
     IntSummaryStatistics usual = judge("undisturbed", 3, () -> {});
     IntSummaryStatistics counts = judge("release", 4, () -> release(SERVER + "," + SIDECAR));
     counts.combine(judge("restarts", 2, this::restartTwo));
-    shoppers.expect(
+    shoppers.claims.expect(
         counts.getMax() <= TOLERANCE * usual.getMax()
             && TOLERANCE * counts.getMin() >= usual.getMin(),
         "the count stays near the undisturbed one");
     for (String metric :
         List.of("kube_pod_deletion_timestamp", "kube_pod_container_status_restarts_total")) {
-      shoppers.expect(
+      shoppers.claims.expect(
           !node.query("max_over_time(%s{namespace='default'}[10m]) > 0".formatted(metric))
               .isEmpty(),
           "Prometheus has " + metric);
     }
-    return shoppers.faults();
+    return shoppers.claims;
   }
 
   /** Returns the counts of an event and of some minutes after it, in which no request may fail. */

@@ -1,5 +1,6 @@
 package io.productify.e2e.kubernetes;
 
+import io.productify.e2e.parts.Claims;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.stand.Answer;
@@ -13,7 +14,6 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -27,11 +27,12 @@ final class Shoppers implements AutoCloseable {
   /** Four workers of 200 ms. */
   static final double RATE_OF_A_POD = 20;
 
+  final Claims claims = new Claims();
+
   private final Workload shop;
   private final double rateOfAPod;
   private final Client client;
   private final Random random = new Random(1);
-  private final List<String> faults = new CopyOnWriteArrayList<>();
   private volatile double rate;
 
   Shoppers(Workload shop, double rate, double rateOfAPod) {
@@ -94,7 +95,8 @@ final class Shoppers implements AutoCloseable {
       mean.accept(count);
       if (count != last) {
         counts.add(count);
-        expect(count <= most.getAsInt(), name + ": " + count + " pods are at most twice the need");
+        claims.expect(
+            count <= most.getAsInt(), name + ": " + count + " pods are at most twice the need");
       }
       last = count;
     }
@@ -124,7 +126,7 @@ final class Shoppers implements AutoCloseable {
                 Collectors.groupingBy(Answer::status, Collectors.counting())))
         .forEach((second, statuses) ->
             System.out.println("  from " + second + " s, by status: " + statuses));
-    expect(failed <= allowedShare * answers.size(), name + ": the requests are served");
+    claims.expect(failed <= allowedShare * answers.size(), name + ": the requests are served");
     return counts;
   }
 
@@ -134,17 +136,6 @@ final class Shoppers implements AutoCloseable {
    */
   private int need() {
     return (int) (rate / rateOfAPod) + 1;
-  }
-
-  void expect(boolean holds, String claim) {
-    if (!holds) {
-      System.out.println("NOT TRUE: " + claim);
-      faults.add(claim);
-    }
-  }
-
-  List<String> faults() {
-    return faults;
   }
 
   @Override

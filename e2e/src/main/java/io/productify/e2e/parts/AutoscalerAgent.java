@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The real Nomad Autoscaler agent with the real plugin, configured by the shipped example. */
 public final class AutoscalerAgent {
@@ -84,10 +83,7 @@ public final class AutoscalerAgent {
     process.awaitReady(
         "answered that it is healthy",
         () -> Http.answers("http://127.0.0.1:" + port + "/v1/health"));
-    if (!RealParts.hasRun("nomad-autoscaler")) {
-      RealParts.ran(
-          "nomad-autoscaler", RealParts.version(scene.parts().agent().toString(), "version"));
-    }
+    RealParts.ran("nomad-autoscaler", scene.parts().agent().toString(), "version");
     return new AutoscalerAgent(process);
   }
 
@@ -97,13 +93,12 @@ public final class AutoscalerAgent {
 
   /** Returns the launcher of the strategy, not that of the source. The agent starts it once. */
   public ProcessHandle plugin() {
-    try (Stream<ProcessHandle> children = process.children()) {
-      return children
-          .filter(ProcessHandle::isAlive)
-          .filter(child -> !child.info().commandLine().orElse("").endsWith(" source"))
-          .findFirst()
-          .orElseThrow(() -> new IllegalStateException("the agent runs no plugin"));
-    }
+    return process
+        .children()
+        .filter(ProcessHandle::isAlive)
+        .filter(child -> !child.info().commandLine().orElse("").endsWith(" source"))
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException("the agent runs no plugin"));
   }
 
   /** Returns the plugin's JVM. The launcher starts another one after a crash. */

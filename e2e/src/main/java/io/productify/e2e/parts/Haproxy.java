@@ -3,8 +3,7 @@ package io.productify.e2e.parts;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.productify.e2e.process.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +29,7 @@ public final class Haproxy {
         scene.start(
             "haproxy", List.of("haproxy", "-db", "-f", patient(scene).toString()), environment);
     process.awaitReady("answered", () -> Http.answers(proxy.address() + "/health/ready"));
-    RealParts.ran("haproxy", RealParts.version("haproxy", "-v"));
+    RealParts.ran("haproxy", "haproxy", "-v");
     return proxy;
   }
 
@@ -40,15 +39,11 @@ public final class Haproxy {
    */
   private static Path patient(Scene scene) {
     String limit = Await.LIMIT.toSeconds() + "s";
-    try {
-      return scene.write(
-          "haproxy.cfg",
-          Files.readString(configuration(scene.parts()))
-              .replaceAll("(?m)^( +timeout \\S+ )\\S+", "$1" + limit)
-              .replace("  timeout server", "  timeout check " + limit + "\n  timeout server"));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return scene.write(
+        "haproxy.cfg",
+        Unchecked.io(() -> Files.readString(configuration(scene.parts())))
+            .replaceAll("(?m)^( +timeout \\S+ )\\S+", "$1" + limit)
+            .replace("  timeout server", "  timeout check " + limit + "\n  timeout server"));
   }
 
   /** Returns the shipped configuration. */

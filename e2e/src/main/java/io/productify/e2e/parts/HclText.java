@@ -1,7 +1,6 @@
 package io.productify.e2e.parts;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.productify.e2e.process.Unchecked;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
@@ -13,11 +12,7 @@ import java.util.regex.Pattern;
  */
 public record HclText(String name, String text) {
   public static HclText read(Path file) {
-    try {
-      return new HclText(file.getFileName().toString(), Files.readString(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot read " + file, e);
-    }
+    return new HclText(file.getFileName().toString(), Unchecked.io(() -> Files.readString(file)));
   }
 
   /** Sets every attribute of this name to a value that is written as it is. */

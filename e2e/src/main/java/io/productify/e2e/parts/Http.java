@@ -1,6 +1,9 @@
 package io.productify.e2e.parts;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.e2e.process.Await;
+import io.productify.e2e.process.Unchecked;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -13,7 +16,10 @@ import java.time.Duration;
 /** HTTP calls to the programs under test. */
 public final class Http {
   private static final Duration LIMIT = Await.LIMIT;
-  private static final HttpClient CLIENT =
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** The client for all plain HTTP. */
+  public static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(LIMIT).build();
 
   private Http() {}
@@ -36,19 +42,22 @@ public final class Http {
     return ok(url, send(request(url).header("Authorization", "Bearer " + token).GET()));
   }
 
-  /** Sends a POST without a body. */
-  public static String post(String url) throws IOException {
-    return ok(url, send(request(url).POST(BodyPublishers.noBody())));
+  /** Reads JSON with a bearer token. A failure is an {@code UncheckedIOException}. */
+  public static JsonNode json(String url, String token) {
+    return Unchecked.io(() -> JSON.readTree(get(url, token)));
   }
 
   /** Sends JSON with a bearer token. */
   public static HttpResponse<String> postJson(String url, String token, String body)
       throws IOException {
-    return send(
-        request(url)
-            .header("Content-Type", "application/json")
-            .header("Authorization", "Bearer " + token)
-            .POST(BodyPublishers.ofString(body)));
+    return send(jsonRequest(url, token, body));
+  }
+
+  static HttpRequest.Builder jsonRequest(String url, String token, String body) {
+    return request(url)
+        .header("Content-Type", "application/json")
+        .header("Authorization", "Bearer " + token)
+        .POST(BodyPublishers.ofString(body));
   }
 
   private static HttpRequest.Builder request(String url) {

@@ -1,11 +1,8 @@
 package io.productify.e2e.parts;
 
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.process.LocalServer;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +37,7 @@ public final class LoadExporter implements AutoCloseable {
           "pfy_authentication_awaiting_users",
           PENDING);
 
-  private final HttpServer server = LocalServer.open();
+  private final HttpServer server;
   private final Map<String, LongToDoubleFunction> series = new TreeMap<>();
 
   /** Serves on a free port of the loopback interface. */
@@ -48,8 +45,7 @@ public final class LoadExporter implements AutoCloseable {
     rejected(0);
     set("nomad_nomad_job_summary_queued{task_group=\"web\"}", 0);
     set("nomad_nomad_job_summary_failed{task_group=\"web\"}", 0);
-    server.createContext("/metrics", this::answer);
-    server.start();
+    server = LocalServer.exporting(this::text);
   }
 
   public int port() {
@@ -115,7 +111,7 @@ public final class LoadExporter implements AutoCloseable {
   }
 
   /** The load carries its own time, so that a late scrape changes no rate. */
-  private synchronized byte[] text() {
+  private synchronized String text() {
     StringBuilder text = new StringBuilder();
     long now = System.currentTimeMillis();
     series.forEach((name, value) ->
@@ -125,7 +121,7 @@ public final class LoadExporter implements AutoCloseable {
                 + value.applyAsDouble(now)
                 + (name.startsWith("pfy_") ? " " + now : "")
                 + "\n"));
-    return text.toString().getBytes(StandardCharsets.UTF_8);
+    return text.toString();
   }
 
   /** Returns the samples of each coming second, for {@link PrometheusServer#holding}. */
@@ -138,15 +134,6 @@ public final class LoadExporter implements AutoCloseable {
       }
     });
     return text + "# EOF\n";
-  }
-
-  private void answer(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      byte[] body = text();
-      exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
-      exchange.sendResponseHeaders(200, body.length);
-      exchange.getResponseBody().write(body);
-    }
   }
 
   @Override

@@ -1,10 +1,12 @@
 package io.productify.e2e.parts;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
+import io.productify.e2e.process.Unchecked;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
@@ -73,18 +75,21 @@ public final class OptimizerService {
 
   /** Sends the contract's request as a dry run to engines, so that their classes are loaded. */
   public void dryRun(String... engines) {
-    try {
-      String request =
-          Files.readString(scene.parts().home().resolve("docs/contract/optimize-request.json"));
-      for (String engine : engines) {
-        Http.postJson(
-            address() + "/optimize?dry_run=true",
-            token,
-            request.replaceFirst("\\{", "{\"engine\": \"%s\",".formatted(engine)));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("the optimizer did not respond a dry run", e);
+    String request = scene.parts().read("docs/contract/optimize-request.json");
+    for (String engine : engines) {
+      String body = request.replaceFirst("\\{", "{\"engine\": \"%s\",".formatted(engine));
+      Unchecked.io(() -> Http.postJson(address() + "/optimize?dry_run=true", token, body));
     }
+  }
+
+  /** Begins a request for a plan. */
+  public HttpRequest.Builder planRequest(String body) {
+    return Http.jsonRequest(address() + "/optimize", token, body);
+  }
+
+  /** Reads a path of its API. */
+  public JsonNode ask(String path) {
+    return Http.json(address() + path, token);
   }
 
   /** Tells whether it has the thread that fits models in the background. */

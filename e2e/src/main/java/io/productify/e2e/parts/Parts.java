@@ -1,5 +1,7 @@
 package io.productify.e2e.parts;
 
+import io.productify.e2e.process.Unchecked;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -49,12 +51,22 @@ public record Parts(Path home, Path work) {
     return home.resolve("policies");
   }
 
+  /** Returns a file that {@code e2e/parts} has installed. */
+  public Path installed(String name) {
+    return home.resolve("e2e/.parts").resolve(name);
+  }
+
+  /** Returns the text of a file in the repository. */
+  public String read(String file) {
+    return Unchecked.io(() -> Files.readString(home.resolve(file)));
+  }
+
   public Path agent() {
-    return home.resolve("e2e/.parts/nomad-autoscaler");
+    return installed("nomad-autoscaler");
   }
 
   public Path nomad() {
-    return home.resolve("e2e/.parts/nomad");
+    return installed("nomad");
   }
 
   /**
@@ -63,33 +75,11 @@ public record Parts(Path home, Path work) {
    */
   public Path kubernetes(String program) {
     String folder = System.getProperty("productify.kubernetes", "conda-kubernetes/bin");
-    return home.resolve("e2e/.parts").resolve(folder).resolve(program);
-  }
-
-  public Path traefik() {
-    return home.resolve("e2e/.parts/traefik");
+    return installed(folder).resolve(program);
   }
 
   /** Returns the service that the jobs of the Nomad stand run. */
   public Path standService() {
-    return home.resolve("e2e/.parts/stand-service");
-  }
-
-  public Path workflowLinter() {
-    return home.resolve("e2e/.parts/actionlint");
-  }
-
-  public Path hclReader() {
-    return home.resolve("e2e/.parts/hcljson");
-  }
-
-  /** Returns the program that tests an HTTP API with its OpenAPI document. */
-  public Path schemathesis() {
-    return home.resolve("e2e/.parts/schemathesis/bin/schemathesis");
-  }
-
-  /** Returns the program that loads a Compose file as docker compose does. */
-  public Path composeReader() {
-    return home.resolve("e2e/.parts/composecheck");
+    return installed("stand-service");
   }
 }

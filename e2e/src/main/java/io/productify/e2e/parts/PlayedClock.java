@@ -1,10 +1,6 @@
 package io.productify.e2e.parts;
 
 import io.productify.e2e.process.Await;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -44,13 +40,6 @@ public final class PlayedClock {
 
   public synchronized void advance(Duration time) {
     now = now.plus(time);
-    try {
-      Files.move(
-          scene.write("clock.next", now.toString()),
-          scene.path("clock"),
-          StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot set the clock in " + scene.directory(), e);
-    }
+    scene.replace("clock", now.toString());
   }
 }

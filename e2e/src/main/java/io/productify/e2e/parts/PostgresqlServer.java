@@ -1,7 +1,7 @@
 package io.productify.e2e.parts;
 
-import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
+import io.productify.e2e.process.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,16 +38,18 @@ public final class PostgresqlServer {
   public static PostgresqlServer start(Scene scene, String address) {
     PostgresqlServer server = new PostgresqlServer(address);
     // Not in the scene's own directory, which the package's user may not be allowed to enter.
-    Path folder = openFolder();
-    scene.own(() -> delete(folder));
-    Path password = write(folder.resolve("password"), PASSWORD);
+    Path folder = Unchecked.io(() -> Files.createTempDirectory("e2e-postgresql"));
+    Unchecked.io(
+        () -> Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx")));
+    scene.own(() -> Scene.delete(folder));
+    Path password = Unchecked.io(() -> Files.writeString(folder.resolve("password"), PASSWORD));
+    Path access =
+        Unchecked.io(() ->
+            Files.writeString(folder.resolve("hba.conf"), "host all all samenet scram-sha-256"));
     String data = folder.resolve("data").toString();
     List<String> cluster =
         List.of("-D", data, "-U", "optimizer", "-A", "scram-sha-256", "--pwfile=" + password);
-    ChildProcess made = scene.start("initdb", command("initdb", cluster), Map.of());
-    if (made.awaitExit().orElse(-1) != 0) {
-      throw new IllegalStateException("initdb failed: " + made.log().tail(15));
-    }
+    scene.start("initdb", command("initdb", cluster), Map.of()).awaitSuccess();
     List<String> options =
         List.of(
             "-D",
@@ -59,13 +61,13 @@ public final class PostgresqlServer {
             "-c",
             "listen_addresses=" + address,
             "-c",
-            "hba_file=" + write(folder.resolve("hba.conf"), "host all all samenet scram-sha-256"),
+            "hba_file=" + access,
             "-c",
             "fsync=off");
     scene
         .start("postgresql", command("postgres", options), Map.of())
         .awaitLine(0, "ready to accept connections");
-    RealParts.ran("postgresql", RealParts.version(program("postgres").toString(), "--version"));
+    RealParts.ran("postgresql", program("postgres").toString(), "--version");
     return server;
   }
 
@@ -99,31 +101,6 @@ public final class PostgresqlServer {
           .resolve(name);
     } catch (IOException e) {
       throw new UncheckedIOException("no PostgreSQL in " + VERSIONS, e);
-    }
-  }
-
-  private static Path openFolder() {
-    try {
-      Path folder = Files.createTempDirectory("e2e-postgresql");
-      return Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxrwx"));
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot make a directory for PostgreSQL", e);
-    }
-  }
-
-  private static Path write(Path file, String text) {
-    try {
-      return Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file, e);
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.deleteIfExists(file);
-      }
     }
   }
 }

@@ -5,11 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.FreePorts;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.productify.e2e.process.Unchecked;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -87,8 +84,8 @@ public final class PrometheusServer {
    */
   public static PrometheusServer holding(Scene scene, String name, String openMetrics) {
     String file = scene.write(name + "/history.txt", openMetrics).toString();
-    ChildProcess tool =
-        scene.start(
+    scene
+        .start(
             "promtool",
             List.of(
                 "promtool",
@@ -98,20 +95,15 @@ public final class PrometheusServer {
                 "--max-block-duration=500h",
                 file,
                 scene.path(name + "/data").toString()),
-            Map.of());
-    if (tool.awaitExit().orElse(-1) != 0) {
-      throw new IllegalStateException("promtool made no blocks: " + tool.log().tail(5));
-    }
+            Map.of())
+        .awaitSuccess();
     return start(scene, name, Map.of());
   }
 
   /** Adds an entry to its {@code scrape_configs}, and restarts it. */
   public void addJob(String entry) {
-    try {
-      Files.writeString(scene.path(name + "/prometheus.yml"), entry, StandardOpenOption.APPEND);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot add a job to " + name, e);
-    }
+    Unchecked.io(() ->
+        Files.writeString(scene.path(name + "/prometheus.yml"), entry, StandardOpenOption.APPEND));
     kill();
     restart();
   }
@@ -137,14 +129,8 @@ public final class PrometheusServer {
     return "- targets: ['127.0.0.1:" + targetPort + "']\n";
   }
 
-  /** Writes the file beside and moves it, so that Prometheus never reads half of it. */
   private void targets(String job, String list) {
-    Path whole = scene.write(name + "/" + job + ".new", list);
-    try {
-      Files.move(whole, scene.path(name + "/" + job + ".yml"), StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot tell " + name + " what to scrape", e);
-    }
+    scene.replace(name + "/" + job + ".yml", list);
   }
 
   private ChildProcess launch() {
@@ -162,14 +148,16 @@ public final class PrometheusServer {
                 "--web.listen-address=127.0.0.1:" + port),
             Map.of());
     started.awaitReady("answered that it is ready", () -> Http.answers(address() + "/-/ready"));
-    if (!RealParts.hasRun("prometheus")) {
-      RealParts.ran("prometheus", RealParts.version("prometheus", "--version"));
-    }
+    RealParts.ran("prometheus", "prometheus", "--version");
     return started;
   }
 
   public String address() {
     return "http://127.0.0.1:" + port;
+  }
+
+  public ChildProcess process() {
+    return process;
   }
 
   public void kill() {

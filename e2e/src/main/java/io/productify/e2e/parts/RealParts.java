@@ -1,7 +1,6 @@
 package io.productify.e2e.parts;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.productify.e2e.process.Unchecked;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,8 +21,9 @@ public final class RealParts {
     RAN.put(name, version);
   }
 
-  static synchronized boolean hasRun(String name) {
-    return RAN.containsKey(name);
+  /** Notes a program that was started, and that tells its version when it gets an argument. */
+  public static synchronized void ran(String name, String program, String argument) {
+    RAN.computeIfAbsent(name, _ -> version(program, argument));
   }
 
   /** Returns a line that lists them. */
@@ -35,9 +35,8 @@ public final class RealParts {
             .collect(Collectors.joining(", ", "real parts that ran: ", ""));
   }
 
-  /** Asks a program for its version. */
-  public static String version(String... command) {
-    try {
+  private static String version(String... command) {
+    return Unchecked.io(() -> {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       Matcher version = VERSION.matcher(text);
@@ -45,11 +44,6 @@ public final class RealParts {
         throw new IllegalStateException(command[0] + " does not tell its version: " + text);
       }
       return version.group();
-    } catch (IOException e) {
-      throw new UncheckedIOException(command[0] + " cannot be run", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
+    });
   }
 }

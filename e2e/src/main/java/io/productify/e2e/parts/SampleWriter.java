@@ -6,7 +6,6 @@ import com.google.protobuf.UnknownFieldSet;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
@@ -24,8 +23,6 @@ public final class SampleWriter {
   /** The tag of a literal in Snappy whose length follows in four bytes. */
   private static final byte LITERAL = (byte) (63 << 2);
 
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final URI address;
   private final List<Series> changed = new ArrayList<>();
 
@@ -118,7 +115,7 @@ public final class SampleWriter {
     snappy.writeRawBytes(data);
     snappy.flush();
     HttpResponse<String> answer =
-        HTTP.send(
+        Http.CLIENT.send(
             HttpRequest.newBuilder(address)
                 .header("Content-Encoding", "snappy")
                 .POST(HttpRequest.BodyPublishers.ofByteArray(body.toByteArray()))

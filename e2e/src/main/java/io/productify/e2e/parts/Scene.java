@@ -3,10 +3,11 @@ package io.productify.e2e.parts;
 import io.productify.e2e.goplugin.PluginProcess;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.Launch;
+import io.productify.e2e.process.Unchecked;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -69,12 +70,14 @@ public final class Scene implements AutoCloseable {
   /** Writes a file, with the directories above it. */
   public Path write(String name, String text) {
     Path file = path(name);
-    try {
-      Files.createDirectories(file.getParent());
-      return Files.writeString(file, text);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + file, e);
-    }
+    Unchecked.io(() -> Files.createDirectories(file.getParent()));
+    return Unchecked.io(() -> Files.writeString(file, text));
+  }
+
+  /** Replaces a file at once, so that no program reads half of it. */
+  public void replace(String name, String text) {
+    Path whole = write(name + ".new", text);
+    Unchecked.io(() -> Files.move(whole, path(name), StandardCopyOption.ATOMIC_MOVE));
   }
 
   /** Starts a program that ends with the scene; its output goes to {@code name.log}. */
@@ -133,17 +136,20 @@ public final class Scene implements AutoCloseable {
   }
 
   private static void clear(Path directory) {
-    try {
+    Unchecked.io(() -> {
       if (Files.exists(directory)) {
-        try (Stream<Path> old = Files.walk(directory)) {
-          for (Path path : old.sorted(Comparator.reverseOrder()).toList()) {
-            Files.delete(path);
-          }
-        }
+        delete(directory);
       }
-      Files.createDirectories(directory);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot make " + directory + " anew", e);
+      return Files.createDirectories(directory);
+    });
+  }
+
+  /** Deletes a directory with all that is in it. */
+  static void delete(Path directory) throws IOException {
+    try (Stream<Path> all = Files.walk(directory)) {
+      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
+        Files.deleteIfExists(path);
+      }
     }
   }
 }

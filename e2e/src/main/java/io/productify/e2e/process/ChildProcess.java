@@ -2,22 +2,15 @@ package io.productify.e2e.process;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -51,7 +44,6 @@ public final class ChildProcess implements AutoCloseable {
   private final Launch launch;
   private final Process process;
   private final ProcessLog log;
-  private final CompletableFuture<String> firstOutputLine = new CompletableFuture<>();
 
   private ChildProcess(Launch launch, Process process) {
     this.launch = launch;
@@ -63,13 +55,8 @@ public final class ChildProcess implements AutoCloseable {
     ProcessBuilder builder = new ProcessBuilder(launch.command());
     // A developer's own JVM options must not reach the programs under test.
     List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS").forEach(builder.environment()::remove);
-    for (Map.Entry<String, String> variable : launch.environment().entrySet()) {
-      if (variable.getValue().isEmpty()) {
-        builder.environment().remove(variable.getKey());
-      } else {
-        builder.environment().put(variable.getKey(), variable.getValue());
-      }
-    }
+    builder.environment().putAll(launch.environment());
+    launch.environment().keySet().forEach(name -> builder.environment().remove(name, ""));
     ChildProcess child;
     try {
       child = new ChildProcess(launch, builder.start());
@@ -81,31 +68,24 @@ public final class ChildProcess implements AutoCloseable {
     if (isEnding) {
       child.kill();
     }
-    child.pump("out", child.process.getInputStream(), child.firstOutputLine::complete);
-    child.pump("err", child.process.getErrorStream(), line -> {});
+    child.pump("out", child.process.inputReader(StandardCharsets.UTF_8));
+    child.pump("err", child.process.errorReader(StandardCharsets.UTF_8));
     return child;
   }
 
-  private void pump(String stream, InputStream bytes, Consumer<String> observer) {
-    Thread thread =
-        new Thread(
-            () -> {
-              try (BufferedReader reader =
-                  new BufferedReader(new InputStreamReader(bytes, StandardCharsets.UTF_8))) {
-                String line;
-                while ((line = reader.readLine()) != null) {
-                  log.add(line);
-                  observer.accept(line);
-                }
-              } catch (IOException e) {
-                log.add("[" + stream + " of " + launch.name() + " broke: " + e.getMessage() + "]");
-              } finally {
-                log.streamEnded();
-              }
-            },
-            launch.name() + "-" + stream);
-    thread.setDaemon(true);
-    thread.start();
+  private void pump(String stream, BufferedReader lines) {
+    Thread.ofPlatform()
+        .daemon()
+        .name(launch.name() + "-" + stream)
+        .start(() -> {
+          try (lines) {
+            lines.lines().forEach(log::add);
+          } catch (IOException | UncheckedIOException e) {
+            log.add("[" + stream + " of " + launch.name() + " broke: " + e.getMessage() + "]");
+          } finally {
+            log.streamEnded();
+          }
+        });
   }
 
   public ProcessLog log() {
@@ -118,18 +98,6 @@ public final class ChildProcess implements AutoCloseable {
 
   public boolean isAlive() {
     return process.isAlive();
-  }
-
-  /** Returns the first line of standard output; a plugin writes its address there. */
-  public String firstOutputLine(Duration limit) {
-    try {
-      return firstOutputLine.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (TimeoutException | ExecutionException e) {
-      throw failure("wrote nothing to standard output within " + limit.toSeconds() + " s");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw failure("was not waited for: interrupted");
-    }
   }
 
   /** Waits for a line written after the mark that contains the pattern. */
@@ -182,6 +150,13 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
+  /** Waits for its end, and fails with its last lines unless the exit code is 0. */
+  public void awaitSuccess() {
+    if (awaitExit().orElse(-1) != 0) {
+      throw new IllegalStateException(launch.command() + " failed:\n" + log.tail(15));
+    }
+  }
+
   private NotInTimeException failure(String what) {
     return new NotInTimeException(
         launch.name()
@@ -195,7 +170,7 @@ public final class ChildProcess implements AutoCloseable {
 
   /** Kills it and its children with SIGKILL. */
   public void kill() {
-    List<ProcessHandle> descendants = descendants();
+    List<ProcessHandle> descendants = process.descendants().toList();
     process.toHandle().destroyForcibly();
     descendants.forEach(ProcessHandle::destroyForcibly);
     awaitExit();
@@ -212,7 +187,7 @@ public final class ChildProcess implements AutoCloseable {
   /** Ends it with SIGTERM, and after 5 s with SIGKILL. */
   @Override
   public void close() {
-    List<ProcessHandle> descendants = descendants();
+    List<ProcessHandle> descendants = process.descendants().toList();
     // Through the handle: the process's own methods close its output, and the last lines are lost.
     process.toHandle().destroy();
     if (awaitExit(STOP_LIMIT).isEmpty()) {
@@ -234,22 +209,9 @@ public final class ChildProcess implements AutoCloseable {
 
   /** Sends a signal by its name, such as HUP. */
   public void signal(String name) {
-    try {
-      Process kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid())).start();
-      if (kill.waitFor() != 0) {
-        throw failure("could not be sent SIG" + name);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("kill cannot be run", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw failure("was not sent SIG" + name + ": interrupted");
-    }
-  }
-
-  private List<ProcessHandle> descendants() {
-    try (Stream<ProcessHandle> handles = process.descendants()) {
-      return handles.toList();
+    ProcessBuilder kill = new ProcessBuilder("kill", "-" + name, Long.toString(pid()));
+    if (Unchecked.io(() -> kill.start().waitFor()) != 0) {
+      throw failure("could not be sent SIG" + name);
     }
   }
 }

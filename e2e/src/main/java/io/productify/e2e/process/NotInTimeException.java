@@ -2,15 +2,13 @@ package io.productify.e2e.process;
 
 /** A condition was not met within its limit. */
 public final class NotInTimeException extends RuntimeException {
-  private final String explanation;
 
   public NotInTimeException(String explanation) {
     super(explanation);
-    this.explanation = explanation;
   }
 
   /** Returns the message, which is never null. */
   public String explanation() {
-    return explanation;
+    return String.valueOf(getMessage());
   }
 }

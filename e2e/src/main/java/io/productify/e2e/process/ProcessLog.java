@@ -1,8 +1,7 @@
 package io.productify.e2e.process;
 
-import java.io.BufferedWriter;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,80 +9,46 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /** All lines that a process wrote: in memory for waiting, and in a file for people. */
 public final class ProcessLog {
-  private final ReentrantLock lock = new ReentrantLock();
-  private final Condition grown = lock.newCondition();
   private final List<String> lines = new ArrayList<>();
-  private final BufferedWriter file;
+  private final PrintStream file;
   private int openStreams;
 
   /** Opens the log of a process that writes to this number of streams. */
   ProcessLog(Path path, int streams) {
     this.openStreams = streams;
-    try {
-      Files.createDirectories(path.toAbsolutePath().getParent());
-      this.file = Files.newBufferedWriter(path);
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + path, e);
-    }
+    Unchecked.io(() -> Files.createDirectories(path.toAbsolutePath().getParent()));
+    this.file = Unchecked.io(() -> new PrintStream(path.toFile(), StandardCharsets.UTF_8));
   }
 
-  void add(String line) {
-    lock.lock();
-    try {
-      lines.add(line);
-      file.write(line);
-      file.newLine();
-      file.flush();
-      grown.signalAll();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write a process log", e);
-    } finally {
-      lock.unlock();
-    }
+  synchronized void add(String line) {
+    lines.add(line);
+    file.println(line);
+    notifyAll();
   }
 
-  void streamEnded() {
-    lock.lock();
-    try {
-      openStreams--;
-      if (openStreams == 0) {
-        file.close();
-      }
-      grown.signalAll();
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot close a process log", e);
-    } finally {
-      lock.unlock();
+  synchronized void streamEnded() {
+    openStreams--;
+    if (openStreams == 0) {
+      file.close();
     }
+    notifyAll();
   }
 
   /** Returns the current end of the log, to wait for lines after it. */
-  public int mark() {
-    lock.lock();
-    try {
-      return lines.size();
-    } finally {
-      lock.unlock();
-    }
+  public synchronized int mark() {
+    return lines.size();
   }
 
   public List<String> lines() {
     return linesSince(0);
   }
 
-  public List<String> linesSince(int mark) {
-    lock.lock();
-    try {
-      return List.copyOf(lines.subList(mark, lines.size()));
-    } finally {
-      lock.unlock();
-    }
+  public synchronized List<String> linesSince(int mark) {
+    return List.copyOf(lines.subList(mark, lines.size()));
   }
 
   /** Returns the last lines, for the message of a failure. */
@@ -101,10 +66,9 @@ public final class ProcessLog {
    * Waits for a line after the mark. Returns nothing when the limit is over, or when the process
    * has closed its output.
    */
-  public Optional<String> await(int mark, Duration limit, Predicate<String> wanted) {
-    lock.lock();
+  public synchronized Optional<String> await(int mark, Duration limit, Predicate<String> wanted) {
+    long deadline = System.nanoTime() + limit.toNanos();
     try {
-      long left = limit.toNanos();
       int next = mark;
       while (true) {
         for (; next < lines.size(); next++) {
@@ -112,16 +76,15 @@ public final class ProcessLog {
             return Optional.of(lines.get(next));
           }
         }
+        long left = deadline - System.nanoTime();
         if (left <= 0 || openStreams == 0) {
           return Optional.empty();
         }
-        left = grown.awaitNanos(Math.min(left, TimeUnit.HOURS.toNanos(1)));
+        TimeUnit.NANOSECONDS.timedWait(this, left);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.empty();
-    } finally {
-      lock.unlock();
     }
   }
 }

@@ -2,10 +2,12 @@ package io.productify.e2e.soak;
 
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.parts.WallClock;
+import io.productify.e2e.process.Unchecked;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -30,12 +32,7 @@ final class Machine implements AutoCloseable {
     // Beside the directory of the scene, which is emptied at the start of the next run.
     disk = scene.directory().resolveSibling(scene.directory().getFileName() + "-disk");
     clock = new WallClock(scene);
-    try {
-      Files.createDirectories(disk);
-
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot write beside " + disk, e);
-    }
+    Unchecked.io(() -> Files.createDirectories(disk));
     unmount();
     mounted = run("mount", "-t", "tmpfs", "-o", DISK_SIZE, "soak", disk.toString());
     if (mounted) {
@@ -69,16 +66,12 @@ final class Machine implements AutoCloseable {
 
   /** Fills the disk with a file that is no part of the store. */
   void fillDisk() {
-    try {
-      long used =
-          Files.getFileStore(disk).getTotalSpace() - Files.getFileStore(disk).getUsableSpace();
-      // The file system shrinks first, because the filler takes memory.
-      require("mount", "-o", "remount,size=" + (2 * used + LEAST_FILLER_BYTES), disk.toString());
-      if (run("dd", "if=/dev/zero", "of=" + disk.resolve("filler"), "bs=1M")) {
-        throw new IllegalStateException(disk + " cannot be filled; see " + log);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("cannot tell how full " + disk + " is", e);
+    FileStore store = Unchecked.io(() -> Files.getFileStore(disk));
+    long used = Unchecked.io(() -> store.getTotalSpace() - store.getUsableSpace());
+    // The file system shrinks first, because the filler takes memory.
+    require("mount", "-o", "remount,size=" + (2 * used + LEAST_FILLER_BYTES), disk.toString());
+    if (run("dd", "if=/dev/zero", "of=" + disk.resolve("filler"), "bs=1M")) {
+      throw new IllegalStateException(disk + " cannot be filled; see " + log);
     }
   }
 
@@ -102,15 +95,11 @@ final class Machine implements AutoCloseable {
 
   /** Returns the limit of open files of a process. */
   static long mostOpenFiles(long pid) {
-    try (Stream<String> limits = Files.lines(Path.of("/proc/" + pid + "/limits"))) {
-      return limits
-          .filter(line -> line.startsWith("Max open files"))
-          .mapToLong(line -> Long.parseLong(line.split(" +", -1)[3]))
-          .findFirst()
-          .orElseThrow();
-    } catch (IOException e) {
-      throw new UncheckedIOException("process " + pid + " has ended", e);
-    }
+    return Unchecked.io(() -> Files.readAllLines(Path.of("/proc/" + pid + "/limits"))).stream()
+        .filter(line -> line.startsWith("Max open files"))
+        .mapToLong(line -> Long.parseLong(line.split(" +", -1)[3]))
+        .findFirst()
+        .orElseThrow();
   }
 
   private void require(String... command) {

@@ -10,12 +10,12 @@ import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.FreePorts;
 import io.productify.e2e.process.LocalServer;
+import io.productify.e2e.process.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
@@ -81,8 +81,6 @@ final class PrometheusProxy implements AutoCloseable {
   private final String prometheus;
   private final HttpServer server;
   private final ExecutorService threads = Executors.newFixedThreadPool(2);
-  private final HttpClient client =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private volatile Answers answers = Answers.WHOLE;
 
   PrometheusProxy(Scene scene, String prometheus) {
@@ -152,7 +150,7 @@ final class PrometheusProxy implements AutoCloseable {
         exchange.getRequestURI().getRawQuery() + new String(body, StandardCharsets.UTF_8);
     Answers now = answers;
     CompletableFuture<HttpResponse<byte[]>> asked =
-        client.sendAsync(request.build(), BodyHandlers.ofByteArray());
+        Http.CLIENT.sendAsync(request.build(), BodyHandlers.ofByteArray());
     if (now == Answers.SLOW) {
       asked =
           asked.thenApplyAsync(
@@ -196,19 +194,15 @@ final class PrometheusProxy implements AutoCloseable {
   }
 
   private static byte[] halved(byte[] body) {
-    try {
-      ObjectNode answer = (ObjectNode) JSON.readTree(body);
-      answer.putArray("warnings").add("store 10.0.0.2 did not respond: partial response");
-      for (JsonNode series : answer.at("/data/result")) {
-        for (JsonNode sample : series.path("values")) {
-          double value = Double.parseDouble(sample.get(1).asText());
-          ((ArrayNode) sample).set(1, String.format(Locale.ROOT, "%.4f", value / 2));
-        }
+    ObjectNode answer = (ObjectNode) Unchecked.io(() -> JSON.readTree(body));
+    answer.putArray("warnings").add("store 10.0.0.2 did not respond: partial response");
+    for (JsonNode series : answer.at("/data/result")) {
+      for (JsonNode sample : series.path("values")) {
+        double value = Double.parseDouble(sample.get(1).asText());
+        ((ArrayNode) sample).set(1, String.format(Locale.ROOT, "%.4f", value / 2));
       }
-      return JSON.writeValueAsBytes(answer);
-    } catch (IOException e) {
-      throw new UncheckedIOException("Prometheus responded with no JSON", e);
     }
+    return answer.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   @Override

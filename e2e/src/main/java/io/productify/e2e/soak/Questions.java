@@ -5,9 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.e2e.parts.Http;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.NotInTimeException;
+import io.productify.e2e.process.Unchecked;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
@@ -17,8 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.LongStream;
-import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,8 +39,6 @@ final class Questions {
 
   private final Stand stand;
   private final Journal journal;
-  private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   /** The answered requests by the ids of their decisions. */
   private final Map<String, Asked> promised = new ConcurrentHashMap<>();
@@ -73,7 +68,8 @@ final class Questions {
     boolean inDoubt = journal.inDoubtFor() > LAST_TRUTH_SECONDS;
     Asked question = new Asked(app, count, inDoubt, stand.workload.now());
     var _ =
-        http.sendAsync(stand.question(app), BodyHandlers.ofString())
+        Http.CLIENT
+            .sendAsync(stand.question(app), BodyHandlers.ofString())
             .whenComplete((answer, failure) -> judge(question, answer, failure));
   }
 
@@ -103,7 +99,7 @@ final class Questions {
             app.load(asked.second() + Stand.PLAN_SECONDS));
     boolean inDoubt = asked.inDoubt() && journal.inDoubtFor() > 0;
     long least = inDoubt ? asked.count() : Math.min(asked.count(), Application.needed(load));
-    long lowest = counts(answer).min().orElse(0);
+    long lowest = answer.path("desired").valueStream().mapToLong(JsonNode::asLong).min().orElse(0);
     if (lowest < least) {
       journal.fail(
           inDoubt ? "plan lowers the count in doubt" : "plan too low",
@@ -113,17 +109,8 @@ final class Questions {
     }
   }
 
-  private static LongStream counts(JsonNode answer) {
-    return StreamSupport.stream(answer.path("desired").spliterator(), false)
-        .mapToLong(JsonNode::asLong);
-  }
-
   private static JsonNode read(String json) {
-    try {
-      return JSON.readTree(json);
-    } catch (IOException e) {
-      throw new UncheckedIOException("the optimizer responded with no JSON", e);
-    }
+    return Unchecked.io(() -> JSON.readTree(json));
   }
 
   /** Waits for a plan of the optimizer, its row in the decision log, and plans in the plugin. */
@@ -146,7 +133,7 @@ final class Questions {
 
   private boolean isPlanned(Application app, List<String> decisions) {
     try {
-      HttpResponse<String> answer = http.send(stand.question(app), BodyHandlers.ofString());
+      HttpResponse<String> answer = Http.CLIENT.send(stand.question(app), BodyHandlers.ofString());
       if (answer.statusCode() != 200) {
         return false;
       }

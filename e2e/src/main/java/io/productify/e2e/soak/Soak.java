@@ -25,7 +25,7 @@ public record Soak(Duration length, Duration interval, int applications, long se
   private static final int USAGE_ERROR = 2;
   private static final int MAX_MINUTES = 24 * 60;
   private static final int MAX_SEED = 100_000;
-  private static final int RECOVERY_SECONDS = 30;
+  private static final Duration RECOVERY_LIMIT = Duration.ofSeconds(30);
 
   /** One fault in four lasts longer than any plan that was made before it. */
   private static final int ONE_IN_LASTS_LONG = 4;
@@ -81,7 +81,7 @@ public record Soak(Duration length, Duration interval, int applications, long se
       stand.each(Duration.ofSeconds(1), watch::lookAtFallbacks);
       stand.each(Duration.ofSeconds(5), watch::lookAtMemory);
       breakThings(stand, questions);
-      questions.lookForRows(recoveryLimit());
+      questions.lookForRows(RECOVERY_LIMIT);
       stand.journal.report(this + ": " + questions.summary());
       return !stand.journal.failed();
     }
@@ -92,15 +92,11 @@ public record Soak(Duration length, Duration interval, int applications, long se
     return "%d applications, %d minutes, SEED=%d".formatted(applications, length.toMinutes(), seed);
   }
 
-  private Duration recoveryLimit() {
-    return Duration.ofSeconds(RECOVERY_SECONDS);
-  }
-
   private void breakThings(Stand stand, Questions questions) {
     Random random = new Random(seed);
     Deque<Fault> drawn = new ArrayDeque<>();
     List<Fault> possible = possible(stand);
-    questions.awaitAllWell(recoveryLimit());
+    questions.awaitAllWell(RECOVERY_LIMIT);
     double end = stand.workload.now() + length.toSeconds();
     double next = stand.workload.now();
     while (next < end) {
@@ -133,7 +129,7 @@ public record Soak(Duration length, Duration interval, int applications, long se
   private void endure(Fault fault, double seconds, Stand stand, Questions questions) {
     if (fault == Fault.DISK_FULL) {
       // A store without room may delete its oldest rows.
-      questions.lookForRows(recoveryLimit());
+      questions.lookForRows(RECOVERY_LIMIT);
     }
     Journal journal = stand.journal;
     journal.began(fault);
@@ -147,7 +143,7 @@ public record Soak(Duration length, Duration interval, int applications, long se
     journal.mended();
     try {
       mend.run();
-      questions.awaitAllWell(recoveryLimit());
+      questions.awaitAllWell(RECOVERY_LIMIT);
       journal.recovered();
     } catch (NotInTimeException e) {
       journal.fail("not back", e.explanation());

@@ -1,11 +1,8 @@
 package io.productify.e2e.soak;
 
-import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.productify.e2e.nomad.Cluster;
 import io.productify.e2e.process.LocalServer;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -68,9 +65,7 @@ final class Workload implements AutoCloseable {
                     2 * Math.PI * random.nextDouble()))
             .toList();
     this.cluster = cluster;
-    server = LocalServer.open();
-    server.createContext("/metrics", this::answer);
-    server.start();
+    server = LocalServer.exporting(this::series);
   }
 
   List<Application> applications() {
@@ -90,17 +85,9 @@ final class Workload implements AutoCloseable {
     return (System.nanoTime() - start) / 1e9;
   }
 
-  private void answer(HttpExchange exchange) throws IOException {
-    try (exchange) {
-      long millis = System.currentTimeMillis();
-      byte[] text = series(now(), millis).getBytes(StandardCharsets.UTF_8);
-      exchange.getResponseHeaders().set("Content-Type", "text/plain; version=0.0.4");
-      exchange.sendResponseHeaders(200, text.length);
-      exchange.getResponseBody().write(text);
-    }
-  }
-
-  private String series(double second, long millis) {
+  private String series() {
+    long millis = System.currentTimeMillis();
+    double second = now();
     StringBuilder text = new StringBuilder();
     scrapes++;
     applications.forEach(app -> counters(text, app, second, millis));

@@ -1,6 +1,5 @@
 package io.productify.e2e.stand;
 
-import java.time.Duration;
 import java.time.Instant;
 
 /**
@@ -8,9 +7,8 @@ import java.time.Instant;
  *
  * @param due when the request was to be sent; a client that is late does not hide the wait
  * @param status of the answer; 0 if none came
- * @param latency time from {@code due} until the answer
  */
-public record Answer(Instant due, int status, Duration latency) {
+public record Answer(Instant due, int status) {
 
   /** Returns whether the status is 2xx. */
   public boolean isServed() {

@@ -46,9 +46,7 @@ public final class Client implements AutoCloseable {
   static Client start(
       String address, Iterator<Instant> arrivals, Patience patience, Supplier<String> queries) {
     Client client = new Client(() -> address + queries.get(), patience);
-    Thread thread = new Thread(() -> client.send(arrivals), "client of " + address);
-    thread.setDaemon(true);
-    thread.start();
+    Thread.ofPlatform().daemon().name("client of " + address).start(() -> client.send(arrivals));
     return client;
   }
 
@@ -62,9 +60,7 @@ public final class Client implements AutoCloseable {
           LockSupport.parkNanos(Duration.between(Instant.now(), due).toNanos());
         }
         sent.add(
-            lastStatus(request, patience.retries)
-                .thenApply(
-                    status -> new Answer(due, status, Duration.between(due, Instant.now()))));
+            lastStatus(request, patience.retries).thenApply(status -> new Answer(due, status)));
       }
     } finally {
       close();

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
@@ -26,7 +25,6 @@ final class Discovery implements AutoCloseable {
   private final PrometheusServer prometheus;
   private final List<Map<String, String>> fixed;
   private final String suffix;
-  private final Future<?> repeated;
   private final Set<String> lost = ConcurrentHashMap.newKeySet();
   private List<Map<String, String>> told = List.of();
 
@@ -44,7 +42,7 @@ final class Discovery implements AutoCloseable {
     this.nomad = nomad;
     this.prometheus = prometheus;
     this.fixed = List.copyOf(fixed);
-    this.repeated = clock.scheduleWithFixedDelay(this::refresh, 0, 1, TimeUnit.SECONDS);
+    var _ = clock.scheduleWithFixedDelay(this::refresh, 0, 1, TimeUnit.SECONDS);
   }
 
   /** Returns the labels of a target on this machine. */
@@ -106,7 +104,6 @@ final class Discovery implements AutoCloseable {
 
   @Override
   public void close() {
-    repeated.cancel(false);
     clock.shutdown();
   }
 }

@@ -52,13 +52,11 @@ public record Job(NomadAgent nomad, JobFile file) {
 
   /** Returns the node of each replica that runs. */
   public List<String> nodes() {
-    List<String> nodes = new ArrayList<>();
-    for (JsonNode allocation : get("allocations")) {
-      if (allocation.path("ClientStatus").asText().equals("running")) {
-        nodes.add(allocation.path("NodeName").asText());
-      }
-    }
-    return nodes;
+    return get("allocations")
+        .valueStream()
+        .filter(allocation -> allocation.path("ClientStatus").asText().equals("running"))
+        .map(allocation -> allocation.path("NodeName").asText())
+        .toList();
   }
 
   /** Ends the active deployment at once, by declaring its replicas healthy. */

@@ -6,6 +6,7 @@ import io.productify.e2e.parts.RealParts;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
+import io.productify.e2e.process.Unchecked;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -46,7 +47,7 @@ public record NomadAgent(Scene scene, HttpClient http, Map<String, String> varia
             answers("/v1/nodes")
                 && Collections.frequency(get("/v1/nodes").findValuesAsText("Status"), "ready")
                     == count);
-    RealParts.ran("nomad", RealParts.version(scene.parts().nomad().toString(), "version"));
+    RealParts.ran("nomad", scene.parts().nomad().toString(), "version");
   }
 
   boolean answers(String path) {
@@ -83,19 +84,14 @@ public record NomadAgent(Scene scene, HttpClient http, Map<String, String> varia
         .version(HttpClient.Version.HTTP_1_1)
         .timeout(Await.LIMIT)
         .header("X-Nomad-Token", variables.getOrDefault("NOMAD_TOKEN", ""));
-    try {
+    return Unchecked.io(() -> {
       HttpResponse<String> answer =
           http.send(request.build(), HttpResponse.BodyHandlers.ofString());
       if (answer.statusCode() != 200) {
-        throw new IOException(answer.statusCode() + " " + answer.body());
+        throw new IOException(path + " answered " + answer.statusCode() + ": " + answer.body());
       }
       return JSON.readTree(answer.body());
-    } catch (IOException e) {
-      throw new UncheckedIOException("Nomad did not respond " + path, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted", e);
-    }
+    });
   }
 
   /** Runs the command {@code nomad} in the scene's directory, and fails if it does. */
@@ -108,9 +104,7 @@ public record NomadAgent(Scene scene, HttpClient http, Map<String, String> varia
     environment.putAll(variables);
     environment.put("NOMAD_NAMESPACE", "");
     try (ChildProcess run = scene.start("nomad-command", command, environment)) {
-      if (run.awaitExit().orElse(-1) != 0) {
-        throw new IllegalStateException(command + " failed:\n" + run.log().tail(15));
-      }
+      run.awaitSuccess();
     }
   }
 }

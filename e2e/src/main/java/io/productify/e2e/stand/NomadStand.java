@@ -1,7 +1,6 @@
 package io.productify.e2e.stand;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.e2e.parts.AutoscalerAgent;
 import io.productify.e2e.parts.AutoscalerAgent.Additions;
 import io.productify.e2e.parts.AutoscalerAgent.Addresses;
@@ -10,8 +9,6 @@ import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +25,6 @@ import java.util.function.Supplier;
  * configuration. All of them listen on the loopback interface, and end with the scene.
  */
 public final class NomadStand {
-  private static final ObjectMapper JSON = new ObjectMapper();
   public static final String TOKEN = "stand-token";
 
   private final Scene scene;
@@ -179,18 +175,10 @@ public final class NomadStand {
     return scene.own(Client.start(traefik.addressOf(job.file()), arrivals));
   }
 
-  /** Starts such a client that gives a request up after a time. */
-  public Client client(Job job, Iterator<Instant> arrivals, Duration timeout) {
-    return client(job, arrivals, timeout, () -> "");
-  }
-
-  /** Starts such a client whose requests differ: each has the next query, such as {@code ?a=1}. */
-  public Client client(
-      Job job, Iterator<Instant> arrivals, Duration timeout, Supplier<String> queries) {
-    return client(job, arrivals, new Client.Patience(timeout, 0), queries);
-  }
-
-  /** Starts such a client that may retry. The answer to a request is that of its last attempt. */
+  /**
+   * Starts such a client that may retry. The answer to a request is that of its last attempt. Each
+   * request has the next query, such as {@code ?a=1}.
+   */
   public Client client(
       Job job, Iterator<Instant> arrivals, Client.Patience patience, Supplier<String> queries) {
     return scene.own(Client.start(traefik.addressOf(job.file()), arrivals, patience, queries));
@@ -198,22 +186,11 @@ public final class NomadStand {
 
   /** Returns the rows of {@code GET /applications}. */
   public List<JsonNode> applications() {
-    List<JsonNode> rows = new ArrayList<>();
-    askOptimizer("/applications").path("applications").forEach(rows::add);
-    return rows;
+    return askOptimizer("/applications").path("applications").valueStream().toList();
   }
 
   /** Reads a path of the optimizer's API. */
   public JsonNode askOptimizer(String path) {
-    return ask(optimizer, path);
-  }
-
-  /** Reads a path of the API of an optimizer that a stand has started. */
-  public static JsonNode ask(OptimizerService optimizer, String path) {
-    try {
-      return JSON.readTree(Http.get(optimizer.address() + path, TOKEN));
-    } catch (IOException e) {
-      throw new UncheckedIOException("the optimizer did not respond " + path, e);
-    }
+    return optimizer.ask(path);
   }
 }

@@ -1,14 +1,13 @@
 package io.productify.e2e.stand;
 
+import io.productify.e2e.parts.Claims;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.SampleWriter;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -43,7 +42,6 @@ public final class RealModels {
   private final Job job;
   private final ChatClient client;
   private final Instant begin;
-  private final List<String> faults = new ArrayList<>();
 
   private RealModels(Scene scene) throws IOException, InterruptedException {
     // The empty value gives the key its default again.
@@ -54,22 +52,15 @@ public final class RealModels {
     job =
         stand.run(
             JobFile.of("chat", 0, new JobFile.Replica(0, Duration.ZERO, Duration.ZERO, 0), ""),
-            Files.readString(scene.parts().home().resolve("e2e/vllm/chat.nomad.hcl")),
+            scene.parts().read("e2e/vllm/chat.nomad.hcl"),
             "-var=home=" + scene.parts().home());
     Await.until("the first deployment", () -> !job.isDeploying());
     client = scene.own(new ChatClient(stand.addressOf(job)));
   }
 
-  public static void main(String[] arguments) throws IOException, InterruptedException {
-    List<String> faults;
-    try (Scene scene = Scene.asShipped(Parts.fromSystemProperties(), "models")) {
-      RealModels run = new RealModels(scene);
-
-      run.play();
-      faults = run.judge();
-    }
-    System.out.println(faults.isEmpty() ? "everything held" : "not true: " + faults);
-    System.exit(faults.isEmpty() ? 0 : 1);
+  public static void main(String[] arguments) {
+    Scene scene = Scene.asShipped(Parts.fromSystemProperties(), "models");
+    Claims.exitAfter(scene, () -> new RealModels(scene).play());
   }
 
   private double requestsPerSecond(Instant at) {
@@ -109,7 +100,7 @@ public final class RealModels {
     writer.write();
   }
 
-  private void play() {
+  private Claims play() {
     for (int minute = 1; minute <= MINUTES; minute++) {
       client.sendUntil(begin.plusSeconds(60L * minute), this::requestsPerSecond);
       System.out.printf(
@@ -119,9 +110,10 @@ public final class RealModels {
           requestsPerSecond(Instant.now()),
           job.count());
     }
+    return judge();
   }
 
-  private List<String> judge() {
+  private Claims judge() {
     double reported = stand.applications().get(0).at("/service_level/served").asDouble();
     List<ChatClient.Response> all = client.responses();
     long onTime =
@@ -147,21 +139,17 @@ public final class RealModels {
         reported,
         cut);
     Instant rise = begin.plusSeconds(60L * RISE_MINUTE);
-    expect(good >= PROMISED_PERCENT, "the SLO is met");
-    expect(cut == 0, "no stream is cut");
-    expect(Math.abs(good - reported) <= 1, "the reported share is within a point of the client's");
-    expect(
+    Claims claims = new Claims();
+    claims.expect(good >= PROMISED_PERCENT, "the SLO is met");
+    claims.expect(cut == 0, "no stream is cut");
+    claims.expect(
+        Math.abs(good - reported) <= 1, "the reported share is within a point of the client's");
+    claims.expect(
         orders.stream().anyMatch(order -> order.to() > order.from() && order.time().isBefore(rise)),
         "replicas are ordered before the rise");
-    expect(
+    claims.expect(
         orders.stream().anyMatch(order -> order.to() < order.from() && order.time().isAfter(rise)),
         "replicas stop while the client streams");
-    return faults;
-  }
-
-  private void expect(boolean holds, String sentence) {
-    if (!holds) {
-      faults.add(sentence);
-    }
+    return claims;
   }
 }

@@ -5,8 +5,7 @@ import io.productify.client.TlsFiles;
 import io.productify.e2e.parts.HclText;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.productify.e2e.process.Unchecked;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -139,16 +138,10 @@ public final class SecuredNomad {
 
   /** The path of a task's socket may have only about a hundred characters. */
   private Path shortPath(String directory) {
-    try {
-      Path link =
-          Files.createSymbolicLink(
-              Path.of("/tmp", "nomad-%.8s".formatted(UUID.randomUUID())),
-              scene.emptyDirectory(directory));
-      scene.<AutoCloseable>own(() -> Files.delete(link));
-      return link.resolve("alloc");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Path link = Path.of("/tmp", "nomad-%.8s".formatted(UUID.randomUUID()));
+    Unchecked.io(() -> Files.createSymbolicLink(link, scene.emptyDirectory(directory)));
+    scene.<AutoCloseable>own(() -> Files.delete(link));
+    return link.resolve("alloc");
   }
 
   private HttpClient client() {

@@ -18,7 +18,7 @@ record Traefik(int webPort, int metricsPort) {
 
   static Traefik start(Scene scene, NomadAgent nomad, List<String> flags) {
     Traefik traefik = new Traefik(FreePorts.next(), FreePorts.next());
-    String program = scene.parts().traefik().toString();
+    String program = scene.parts().installed("traefik").toString();
     List<String> command =
         List.of(
             program,
@@ -36,7 +36,7 @@ record Traefik(int webPort, int metricsPort) {
         .awaitReady(
             "served its metrics",
             () -> Http.answers("http://127.0.0.1:" + traefik.metricsPort() + "/metrics"));
-    RealParts.ran("traefik", RealParts.version(program, "version"));
+    RealParts.ran("traefik", program, "version");
     return traefik;
   }
 

@@ -7,7 +7,6 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
@@ -21,20 +20,18 @@ final class Load implements AutoCloseable {
   private final ScheduledExecutorService clock = Executors.newScheduledThreadPool(2);
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private final List<Future<?>> repeated;
   private volatile List<String> addresses = List.of();
   private double due;
   private int sent;
 
   Load(Supplier<List<String>> targets, String path, DoubleSupplier requestsPerSecond) {
-    repeated =
-        List.of(
-            clock.scheduleWithFixedDelay(() -> addresses = targets.get(), 0, 1, TimeUnit.SECONDS),
-            clock.scheduleAtFixedRate(
-                () -> send(path, requestsPerSecond.getAsDouble()),
-                0,
-                1000 / TICKS_PER_SECOND,
-                TimeUnit.MILLISECONDS));
+    var _ = clock.scheduleWithFixedDelay(() -> addresses = targets.get(), 0, 1, TimeUnit.SECONDS);
+    var _ =
+        clock.scheduleAtFixedRate(
+            () -> send(path, requestsPerSecond.getAsDouble()),
+            0,
+            1000 / TICKS_PER_SECOND,
+            TimeUnit.MILLISECONDS);
   }
 
   private void send(String path, double requestsPerSecond) {
@@ -50,7 +47,6 @@ final class Load implements AutoCloseable {
 
   @Override
   public void close() {
-    repeated.forEach(task -> task.cancel(false));
     clock.shutdown();
   }
 }

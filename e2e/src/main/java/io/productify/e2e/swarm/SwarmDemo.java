@@ -7,8 +7,6 @@ import io.productify.e2e.process.Launch;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Shows {@code swarmctl watch} on a real swarm, while load comes and goes: {@code make demo-swarm}.
@@ -25,14 +23,13 @@ public final class SwarmDemo {
       swarm.create(
           "shop",
           "--limit-cpu 0.2 -p mode=host,target=80 +enable=true +policy=quick +max_replicas=6");
-      String cadvisors =
-          IntStream.rangeClosed(1, 3)
-              .mapToObj(node -> "http://" + swarm.address(node) + ":8080/metrics")
-              .collect(Collectors.joining(","));
       Launch watch =
           swarm.swarmctl(
               swarm.optimizer(Map.of()),
-              "watch --interval 3 --port " + FreePorts.next() + " --cadvisor " + cadvisors);
+              "watch --interval 3 --port "
+                  + FreePorts.next()
+                  + " --cadvisor "
+                  + swarm.cadvisors(3));
       ProcessBuilder builder = new ProcessBuilder(watch.command()).inheritIO();
       builder.environment().putAll(watch.environment());
       Process daemon = builder.start();

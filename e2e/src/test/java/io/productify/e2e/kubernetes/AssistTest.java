@@ -8,7 +8,6 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +53,7 @@ class AssistTest {
   private final List<ChildProcess> processes = new ArrayList<>();
 
   @BeforeAll
-  static void start() throws IOException, GeneralSecurityException {
+  static void start() throws IOException {
     cluster =
         new Installation(
             SCENE,

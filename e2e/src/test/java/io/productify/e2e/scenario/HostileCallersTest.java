@@ -105,7 +105,7 @@ class HostileCallersTest {
   @Tag("real-schemathesis")
   void everyAnswerIsAsTheOpenApiDocumentSays() throws IOException {
     assertThat(optimize("")).isEqualTo(200);
-    String program = scene.parts().schemathesis().toString();
+    String program = scene.parts().installed("schemathesis/bin/schemathesis").toString();
     Path hooks = scene.parts().home().resolve("e2e/src/test/resources/schemathesis/hooks.py");
     ChildProcess requests =
         scene.start(
@@ -130,6 +130,6 @@ class HostileCallersTest {
     requests.awaitLine(0, "[1-9]\\d\\d+ passed");
     assertThat(optimizer.process().log().lines())
         .allMatch(line -> LOG_LINE.matcher(line).matches());
-    RealParts.ran("schemathesis", RealParts.version(program, "--version"));
+    RealParts.ran("schemathesis", program, "--version");
   }
 }

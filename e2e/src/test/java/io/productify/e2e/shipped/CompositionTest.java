@@ -47,7 +47,7 @@ class CompositionTest {
   @Test
   void dockerComposeLoadsItAndAsksForTheToken() {
     String file = parts.home().resolve("docker-compose.yml").toString();
-    List<String> command = List.of(parts.composeReader().toString(), file);
+    List<String> command = List.of(parts.installed("composecheck").toString(), file);
     try (Scene scene = new Scene(parts, "composition")) {
       ChildProcess loaded = scene.start("compose", command, Map.of("OPTIMIZER_TOKEN", "secret"));
       assertThat(loaded.awaitExit()).as(loaded.log().tail(5)).hasValue(0);

@@ -17,7 +17,7 @@ final class Hcl {
   static JsonNode parse(Parts parts, Path file) {
     try {
       Process reader =
-          new ProcessBuilder(parts.hclReader().toString(), file.toString())
+          new ProcessBuilder(parts.installed("hcljson").toString(), file.toString())
               .redirectErrorStream(true)
               .start();
       String text = new String(reader.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

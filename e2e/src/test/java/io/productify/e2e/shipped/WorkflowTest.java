@@ -20,7 +20,8 @@ class WorkflowTest {
     try (Scene scene = new Scene(parts, "workflow")) {
       String file = scene.write("ci.yml", workflow).toString();
       ChildProcess linter =
-          scene.start("actionlint", List.of(parts.workflowLinter().toString(), file), Map.of());
+          scene.start(
+              "actionlint", List.of(parts.installed("actionlint").toString(), file), Map.of());
       assertThat(linter.awaitExit()).as(linter.log().tail(30)).hasValue(exitCode);
       return linter.log().tail(30);
     }

@@ -135,7 +135,7 @@ record Proxy(String load, int port, int metricsPort) {
   }
 
   private static String part(Scene scene, String program) {
-    return scene.parts().traefik().resolveSibling(program).toString();
+    return scene.parts().installed(program).toString();
   }
 
   private Proxy start(Scene scene, String name, List<String> command) {

@@ -197,7 +197,10 @@ class NomadStandTest {
         IntStream.range(0, 600).mapToObj(i -> begin.plusMillis(50L * i + 150L * Math.min(i, 100)));
 
     List<Answer> answers =
-        stand.client(job, arrivals.iterator(), Duration.ofSeconds(3)).allAnswers();
+        stand
+            .client(
+                job, arrivals.iterator(), new Client.Patience(Duration.ofSeconds(3), 0), () -> "")
+            .allAnswers();
 
     Await.until(
         "a plan after the last request",
