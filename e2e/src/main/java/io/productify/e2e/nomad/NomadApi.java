@@ -4,18 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.productify.control.Durations;
 import io.productify.e2e.process.LocalServer;
 import java.io.IOException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The part of Nomad's HTTP API that an autoscaler uses, served from a {@link Cluster}: scale status
@@ -26,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 public final class NomadApi implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern JOB_SCALE = Pattern.compile("/v1/job/([^/]+)/scale");
-  private static final Pattern WAIT = Pattern.compile("(\\d+)(ms|s|m)");
 
   /** Nomad's default wait of a blocking query. */
   private static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
@@ -59,15 +55,18 @@ public final class NomadApi implements AutoCloseable {
       boolean read = exchange.getRequestMethod().equals("GET");
       String subject = subject(exchange.getRequestURI().getPath());
       if (read) {
-        block(subject, query(exchange));
+        block(subject, LocalServer.query(exchange));
       }
       // Taken before the state is read: a change in between is then told again, never missed.
       long index = cluster.index(subject);
       exchange.getResponseHeaders().set("X-Nomad-Index", Long.toString(index));
+      exchange.getResponseHeaders().set("X-Nomad-KnownLeader", "true");
+      exchange.getResponseHeaders().set("X-Nomad-LastContact", "0");
       try {
-        answer(exchange, 200, JSON.writeValueAsBytes(read ? read(exchange) : write(exchange)));
+        JsonNode answer = read ? read(exchange) : write(exchange);
+        LocalServer.answer(exchange, 200, LocalServer.JSON, answer.toString());
       } catch (RefusedException e) {
-        answer(exchange, e.status(), e.explanation().getBytes(StandardCharsets.UTF_8));
+        LocalServer.answer(exchange, e.status(), "text/plain", String.valueOf(e.getMessage()));
       }
     }
   }
@@ -116,45 +115,9 @@ public final class NomadApi implements AutoCloseable {
   private void block(String subject, Map<String, String> query) {
     String index = query.getOrDefault("index", "0");
     if (!index.equals("0")) {
-      cluster.awaitIndexAbove(subject, Long.parseLong(index), wait(query.get("wait")));
+      Duration wait = Durations.parse(query.getOrDefault("wait", "")).orElse(DEFAULT_WAIT);
+      cluster.awaitIndexAbove(subject, Long.parseLong(index), wait);
     }
-  }
-
-  private static Duration wait(@Nullable String text) {
-    Matcher wait = WAIT.matcher(text == null ? "" : text);
-    if (!wait.matches()) {
-      return DEFAULT_WAIT;
-    }
-    long number = Long.parseLong(wait.group(1));
-    return switch (wait.group(2)) {
-      case "ms" -> Duration.ofMillis(number);
-      case "s" -> Duration.ofSeconds(number);
-      default -> Duration.ofMinutes(number);
-    };
-  }
-
-  private static Map<String, String> query(HttpExchange exchange) {
-    Map<String, String> query = new HashMap<>();
-    String raw = exchange.getRequestURI().getRawQuery();
-    for (String pair : raw == null ? new String[0] : raw.split("&", -1)) {
-      int equals = pair.indexOf('=');
-      if (equals > 0) {
-        query.put(
-            pair.substring(0, equals),
-            URLDecoder.decode(pair.substring(equals + 1), StandardCharsets.UTF_8));
-      }
-    }
-    return query;
-  }
-
-  private void answer(HttpExchange exchange, int status, byte[] body) throws IOException {
-    exchange
-        .getResponseHeaders()
-        .set("Content-Type", status == 200 ? "application/json" : "text/plain");
-    exchange.getResponseHeaders().set("X-Nomad-KnownLeader", "true");
-    exchange.getResponseHeaders().set("X-Nomad-LastContact", "0");
-    exchange.sendResponseHeaders(status, body.length);
-    exchange.getResponseBody().write(body);
   }
 
   @Override

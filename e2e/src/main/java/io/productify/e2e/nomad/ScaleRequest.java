@@ -3,6 +3,7 @@ package io.productify.e2e.nomad;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.productify.control.Limits;
 import java.time.Instant;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,7 @@ record ScaleRequest(
         body.path("Meta"));
   }
 
-  void refuseIllegal(CountLimits limits) {
+  void refuseIllegal(Limits limits) {
     if (count.isEmpty()) {
       return;
     }
@@ -35,10 +36,7 @@ record ScaleRequest(
       throw new RefusedException(
           BAD_REQUEST, "scaling action should not contain count if error is true");
     }
-    if (count.getAsLong() < 0) {
-      throw new RefusedException(BAD_REQUEST, "scaling action count can't be negative");
-    }
-    if (!limits.allow(count.getAsLong())) {
+    if (count.getAsLong() < limits.min() || count.getAsLong() > limits.max()) {
       throw new RefusedException(
           BAD_REQUEST,
           "group count was outside the scaling policy's limits: %d not in %d to %d"

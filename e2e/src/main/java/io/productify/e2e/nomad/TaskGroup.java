@@ -2,6 +2,7 @@ package io.productify.e2e.nomad;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.productify.control.Limits;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -10,18 +11,18 @@ final class TaskGroup {
   /** The number of scaling events that Nomad keeps for a group. */
   private static final int EVENTS_KEPT = 20;
 
-  private final CountLimits limits;
+  private final Limits limits;
   private final Deque<ObjectNode> events = new ArrayDeque<>();
   private long desired;
   private long running;
 
-  TaskGroup(CountLimits limits, long count) {
+  TaskGroup(Limits limits, long count) {
     this.limits = limits;
     this.desired = count;
     this.running = count;
   }
 
-  CountLimits limits() {
+  Limits limits() {
     return limits;
   }
 

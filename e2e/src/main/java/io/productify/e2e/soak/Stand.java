@@ -1,7 +1,7 @@
 package io.productify.e2e.soak;
 
+import io.productify.control.Limits;
 import io.productify.e2e.nomad.Cluster;
-import io.productify.e2e.nomad.CountLimits;
 import io.productify.e2e.nomad.NomadApi;
 import io.productify.e2e.parts.AutoscalerAgent;
 import io.productify.e2e.parts.HclText;
@@ -14,9 +14,7 @@ import io.productify.e2e.process.Await;
 import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URI;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -70,7 +68,7 @@ final class Stand implements AutoCloseable {
       workload = scene.own(new Workload(soak.applications(), new Random(soak.seed()), cluster));
       for (Application app : workload.applications()) {
         long count = Application.needed(app.load(0)) + 1;
-        cluster.add(app.group(), new CountLimits(1, MAX_REPLICAS), count);
+        cluster.add(app.group(), new Limits(1, MAX_REPLICAS), count);
       }
       journal = new Journal(out, workload, scene.directory().toString());
       prometheus =
@@ -176,12 +174,7 @@ final class Stand implements AutoCloseable {
          "current_replicas": %2$d, "min_replicas": 1, "max_replicas": %3$d, "cache_size": %4$d}
         """
             .formatted(app.name(), cluster.desired(app.group()), MAX_REPLICAS, PLAN_SECONDS);
-    return HttpRequest.newBuilder(URI.create(optimizer.address() + "/optimize"))
-        .header("Authorization", "Bearer " + token)
-        .header("Content-Type", "application/json")
-        .timeout(ANSWER_LIMIT)
-        .POST(BodyPublishers.ofString(body))
-        .build();
+    return optimizer.planRequest(body).timeout(ANSWER_LIMIT).build();
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.productify.control.Limits;
 import io.productify.e2e.process.Await;
 import java.io.IOException;
 import java.net.URI;
@@ -35,7 +36,7 @@ class NomadApiTest {
 
   @BeforeEach
   void register() {
-    cluster.add(WEB, new CountLimits(1, 10), 2);
+    cluster.add(WEB, new Limits(1, 10), 2);
   }
 
   @AfterEach

@@ -2,7 +2,7 @@ package io.productify.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.e2e.nomad.CountLimits;
+import io.productify.control.Limits;
 import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.nomad.ScaleCall;
 import io.productify.e2e.parts.AutoscalerAgent;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class FiftyPoliciesTest {
 
   private static final int EVALUATIONS = Integer.getInteger("productify.evaluations", 10);
-  private static final CountLimits LIMITS = new CountLimits(1, 3);
+  private static final Limits LIMITS = new Limits(1, 3);
   private static final int MAX_THREADS = 64;
   private static final int MAX_RESIDENT_KIB = 256 * 1024;
 

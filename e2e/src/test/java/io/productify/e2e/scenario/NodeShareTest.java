@@ -2,8 +2,8 @@ package io.productify.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.control.Limits;
 import io.productify.e2e.nomad.ClusterNode;
-import io.productify.e2e.nomad.CountLimits;
 import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.parts.AutoscalerAgent;
 import io.productify.e2e.parts.HclText;
@@ -17,7 +17,7 @@ class NodeShareTest {
   @Test
   void aNodeThatIsCordonedChangesTheCount() {
     try (Stage stage = Stage.shared("node-share")) {
-      stage.cluster.add(CACHE, new CountLimits(0, 20), 4);
+      stage.cluster.add(CACHE, new Limits(0, 20), 4);
       stage.cluster.addNodes(nodes(8, "cache"));
       stage.cluster.addNodes(nodes(6, "web"));
       AutoscalerAgent agent = stage.agent(policy(stage));

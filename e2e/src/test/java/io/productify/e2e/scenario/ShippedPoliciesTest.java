@@ -2,7 +2,7 @@ package io.productify.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.e2e.nomad.CountLimits;
+import io.productify.control.Limits;
 import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.nomad.ScaleCall;
 import io.productify.e2e.parts.AutoscalerAgent;
@@ -35,8 +35,8 @@ class ShippedPoliciesTest {
     busy = stage.group("busy", 2);
     quiet = stage.group("quiet", 2);
     watched = stage.group("watched", 2);
-    mailer = stage.group("mailer", new CountLimits(1, 30), 2);
-    reports = stage.group("reports", new CountLimits(0, 10), 1);
+    mailer = stage.group("mailer", new Limits(1, 30), 2);
+    reports = stage.group("reports", new Limits(0, 10), 1);
     steady = stage.group("steady", 2);
     stage.exporter.load(busy, 150);
     stage.exporter.load(quiet, 150);

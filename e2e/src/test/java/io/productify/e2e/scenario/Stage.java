@@ -3,8 +3,8 @@ package io.productify.e2e.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.productify.control.Limits;
 import io.productify.e2e.nomad.Cluster;
-import io.productify.e2e.nomad.CountLimits;
 import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.nomad.NomadApi;
 import io.productify.e2e.nomad.ScaleCall;
@@ -17,6 +17,7 @@ import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
+import io.productify.e2e.process.NotInTimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
@@ -98,10 +99,10 @@ final class Stage implements AutoCloseable {
 
   /** Registers the group "web" of a job, idle, with a count of 1 to 20. */
   GroupId group(String job, int count) {
-    return group(job, new CountLimits(1, 20), count);
+    return group(job, new Limits(1, 20), count);
   }
 
-  GroupId group(String job, CountLimits limits, int count) {
+  GroupId group(String job, Limits limits, int count) {
     GroupId group = new GroupId(name + "-" + job, "web");
     exporter.load(group, 0);
     cluster.add(group, limits, count);
@@ -207,12 +208,15 @@ final class Stage implements AutoCloseable {
 
   /** Waits until the cluster is called like that. */
   ScaleCall awaitCall(GroupId group, Predicate<ScaleCall> wanted) {
-    return cluster
-        .awaitCall(group, Await.LIMIT, wanted)
-        .orElseThrow(() ->
-            new AssertionError(
-                "the cluster was not called like that for %s within %d s, only %s"
-                    .formatted(group, Await.LIMIT.toSeconds(), cluster.calls(group))));
+    try {
+      Await.until("a call", () -> cluster.calls(group).stream().anyMatch(wanted));
+    } catch (NotInTimeException e) {
+      throw new AssertionError(
+          "the cluster was not called like that for %s within %d s, only %s"
+              .formatted(group, Await.LIMIT.toSeconds(), cluster.calls(group)),
+          e);
+    }
+    return cluster.calls(group).stream().filter(wanted).findFirst().orElseThrow();
   }
 
   /** No program may show a token, however loud its log. */

@@ -2,7 +2,7 @@ package io.productify.e2e.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.productify.e2e.nomad.CountLimits;
+import io.productify.control.Limits;
 import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.nomad.ScaleCall;
 import io.productify.e2e.parts.AutoscalerAgent;
@@ -43,7 +43,7 @@ class UnusableAnswerTest {
     try (Stage stage = Stage.shared("unusable-answer")) {
       OptimizerDouble optimizer = stage.scene.own(new OptimizerDouble());
       optimizer.answer(NO_COUNTS);
-      GroupId reports = stage.group("reports", new CountLimits(0, 10), 0);
+      GroupId reports = stage.group("reports", new Limits(0, 10), 0);
       AutoscalerAgent agent =
           stage.agent(
               optimizer.askedBy(

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.productify.control.Limits;
 import io.productify.e2e.nomad.Cluster;
-import io.productify.e2e.nomad.CountLimits;
 import io.productify.e2e.nomad.GroupId;
 import io.productify.e2e.nomad.NomadApi;
 import io.productify.e2e.parts.AutoscalerAgent;
@@ -201,7 +201,7 @@ class PolicyFilesTest {
         .toList();
   }
 
-  private static CountLimits limits(JsonNode scaling) {
-    return new CountLimits(scaling.path("min").asLong(), scaling.path("max").asLong());
+  private static Limits limits(JsonNode scaling) {
+    return new Limits(scaling.path("min").asInt(), scaling.path("max").asInt());
   }
 }
