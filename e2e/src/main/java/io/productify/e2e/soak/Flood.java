@@ -2,18 +2,17 @@ package io.productify.e2e.soak;
 
 import io.productify.e2e.parts.Http;
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -62,53 +61,27 @@ final class Flood implements AutoCloseable {
    * optimizer closes, at most 200 a second: more would use up the processor instead of the memory.
    */
   private static void keepSending(int port, ByteBuffer request) {
-    List<Client> clients = new ArrayList<>();
+    ExecutorService connections = Executors.newVirtualThreadPerTaskExecutor();
+    Semaphore missing = new Semaphore(CONNECTIONS);
     while (!Thread.currentThread().isInterrupted()) {
-      clients.removeIf(client -> !client.send());
-      if (clients.size() < CONNECTIONS) {
-        Client.connect(port, request.duplicate()).ifPresent(clients::add);
+      if (missing.tryAcquire()) {
+        connections.execute(() -> {
+          sendAndHold(port, request.duplicate());
+          missing.release();
+        });
       }
       LockSupport.parkNanos(PAUSE_NANOS);
     }
-    clients.forEach(Client::close);
+    connections.shutdownNow();
   }
 
-  private record Client(SocketChannel connection, ByteBuffer left) {
-    static Optional<Client> connect(int port, ByteBuffer request) {
-      try {
-        SocketChannel connection =
-            SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-        connection.configureBlocking(false);
-        return Optional.of(new Client(connection, request));
-      } catch (IOException e) {
-        return Optional.empty();
-      }
-    }
-
-    /** Sends as much as the optimizer accepts now; false when it has closed the connection. */
-    boolean send() {
-      try {
-        if (left.hasRemaining()) {
-          connection.write(left);
-          return true;
-        }
-        if (connection.read(ByteBuffer.allocate(512)) >= 0) {
-          return true;
-        }
-        close();
-        return false;
-      } catch (IOException e) {
-        close();
-        return false;
-      }
-    }
-
-    void close() {
-      try {
-        connection.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException("a connection does not close", e);
-      }
+  private static void sendAndHold(int port, ByteBuffer request) {
+    try (SocketChannel connection =
+        SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+      connection.write(request);
+      Channels.newInputStream(connection).transferTo(OutputStream.nullOutputStream());
+    } catch (IOException e) {
+      // The optimizer has refused or closed it, or the flood is over.
     }
   }
 
