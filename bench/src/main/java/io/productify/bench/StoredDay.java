@@ -8,6 +8,7 @@ import io.productify.optimizer.adapters.sql.WriterStatus;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.DecisionSummary;
+import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.simulation.Run;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.service.NoiseProfile;
@@ -133,19 +134,27 @@ public final class StoredDay {
     return decisions;
   }
 
+  /** Repeats a decision for another application and time. */
   private static DecisionSummary copy(DecisionSummary made, int number, Instant at) {
-    return DecisionCopy.of(
-        made,
-        ScalingTarget.of(
+    Identity identity =
+        new Identity(
+            "service-" + number,
             "production",
-            new Identity(
-                "service-" + number,
-                "production",
-                "deployment",
-                made.target().identity().load(),
-                List.of()),
-            "server"),
-        at,
-        number);
+            "deployment",
+            made.target().identity().load(),
+            List.of());
+    return new DecisionSummary(
+        new DecisionStamp(String.format(Locale.ROOT, "%012x-%016x", at.toEpochMilli(), number), at),
+        ScalingTarget.of("production", identity, "server"),
+        made.check(),
+        made.counts(),
+        made.askedBefore(),
+        made.method(),
+        made.answer(),
+        made.load(),
+        made.triggers(),
+        made.reason(),
+        made.error(),
+        made.shadows());
   }
 }

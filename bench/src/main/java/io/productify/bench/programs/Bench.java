@@ -1,6 +1,7 @@
 package io.productify.bench.programs;
 
 import io.productify.e2e.nomad.GroupId;
+import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.LoadExporter;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
@@ -8,8 +9,8 @@ import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ProcessStatus;
+import io.productify.e2e.process.Unchecked;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -22,13 +23,9 @@ import java.util.TreeMap;
 /** Measures the time that the packaged optimizer takes for a plan. */
 public final class Bench {
 
-  static final String TOKEN = "bench";
-  static final Map<String, String> FIFTEEN_SECOND_STEPS =
-      Map.of(
-          "OPTIMIZER_ONLY_TEST_DATA", "true",
-          "OPTIMIZER_TRAINING_WINDOW_MINUTES", "240",
-          "OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "15",
-          "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "600");
+  private static final String TOKEN = "bench";
+  private static final Map<String, String> ON_RECORDED_LOAD =
+      Map.of("OPTIMIZER_ONLY_TEST_DATA", "true");
   private final Parts parts;
   private final HttpClient http = HttpClient.newHttpClient();
 
@@ -55,15 +52,17 @@ public final class Bench {
 
   private void optimizerOnRecordedWindows() throws Exception {
     try (Scene scene = new Scene(parts, "bench-recorded")) {
-      long start = System.nanoTime();
-      OptimizerService optimizer = OptimizerService.start(scene, TOKEN, FIFTEEN_SECOND_STEPS);
-      print("optimizer, exec to ready", millisSince(start) + " ms");
+      long begin = System.nanoTime();
+      OptimizerService optimizer = start(scene, ON_RECORDED_LOAD);
+      print(
+          "optimizer, exec to ready",
+          Duration.ofNanos(System.nanoTime() - begin).toMillis() + " ms");
       print("optimizer, resident when idle", residentMib(optimizer.process().pid()));
       for (String engine : List.of("hold", "exact", "milp")) {
         HttpRequest request = request(optimizer, "diurnal", engine);
         print(
             "POST /optimize, recorded window, " + engine,
-            Timings.of(1000, 2000, round -> send(request)));
+            Timings.of(1000, 2000, () -> send(request)));
       }
       print("optimizer, resident after", residentMib(optimizer.process().pid()));
     }
@@ -77,7 +76,7 @@ public final class Bench {
         HttpRequest request = request(optimizer, "shop", engine);
         print(
             "POST /optimize, Prometheus answering at once, " + engine,
-            Timings.of(2000, 2000, round -> send(request)));
+            Timings.of(2000, 2000, () -> send(request)));
       }
       comparePromise(optimizer);
     }
@@ -95,21 +94,13 @@ public final class Bench {
       for (String group : List.of("before-trees", "with-trees")) {
         HttpRequest before = request(other, new GroupId("shop", group), "exact", 0);
         HttpRequest after = request(optimizer, new GroupId("shop", group), "exact", 0);
-        Timings[] both = Timings.inTurns(5000, round -> send(before), round -> send(after));
+        Timings[] both = Timings.inTurns(5000, 5000, () -> send(before), () -> send(after));
         print("POST /optimize, " + group + ", the other build", both[0]);
         print("POST /optimize, " + group + ", this build", both[1]);
       }
-      requireTrees(optimizer);
-    }
-  }
-
-  private void requireTrees(OptimizerService optimizer) throws Exception {
-    HttpRequest models =
-        HttpRequest.newBuilder(URI.create(optimizer.address() + "/models"))
-            .header("Authorization", "Bearer " + TOKEN)
-            .build();
-    if (!http.send(models, HttpResponse.BodyHandlers.ofString()).body().contains("boosted trees")) {
-      throw new IllegalStateException("no fit has trees");
+      if (!optimizer.ask("/models").toString().contains("boosted trees")) {
+        throw new IllegalStateException("no fit has trees");
+      }
     }
   }
 
@@ -117,29 +108,30 @@ public final class Bench {
   private void comparePromise(OptimizerService optimizer) throws Exception {
     for (double level : new double[] {99.9, 0, 99.9, 0}) {
       HttpRequest request = request(optimizer, new GroupId("shop", "web"), "milp", level);
-      print(
-          "the same, milp, service_level " + level, Timings.of(2000, 2000, round -> send(request)));
+      print("the same, milp, service_level " + level, Timings.of(2000, 2000, () -> send(request)));
     }
   }
 
-  static OptimizerService optimizerOn(Scene scene, String prometheus) {
-    return OptimizerService.start(
-        scene,
-        TOKEN,
-        Map.of(
-            "OPTIMIZER_PROMETHEUS_URL", prometheus,
-            "OPTIMIZER_TRAINING_WINDOW_MINUTES", "240",
-            "OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "15",
-            "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "600"));
+  private static OptimizerService optimizerOn(Scene scene, String prometheus) {
+    return start(scene, Map.of("OPTIMIZER_PROMETHEUS_URL", prometheus));
+  }
+
+  /** Starts an optimizer with the shipped steps of 15 s. */
+  static OptimizerService start(Scene scene, Map<String, String> settings) {
+    Map<String, String> all = new TreeMap<>(settings);
+    all.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", "15");
+    all.put("OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "600");
+    all.put("OPTIMIZER_TRAINING_WINDOW_MINUTES", "240");
+    return OptimizerService.start(scene, TOKEN, all);
   }
 
   private void manyApplications() throws Exception {
-    Map<String, String> settings = new TreeMap<>(FIFTEEN_SECOND_STEPS);
+    Map<String, String> settings = new TreeMap<>(ON_RECORDED_LOAD);
     settings.put("JAVA_TOOL_OPTIONS", "-Xmx640m");
     // A new process that makes 16 first fits at once on two cores can exceed the default limit.
     settings.put("OPTIMIZER_REQUEST_TIMEOUT_MS", "4000");
     try (Scene scene = new Scene(parts, "bench-many")) {
-      OptimizerService optimizer = OptimizerService.start(scene, TOKEN, settings);
+      OptimizerService optimizer = start(scene, settings);
       for (int applications : List.of(200, 10_000)) {
         for (String round : List.of("first plans, each with a fit", "planned again", "and again")) {
           Throughput rate =
@@ -150,13 +142,10 @@ public final class Bench {
             "exact, %d applications, kept up".formatted(applications),
             Throughput.of(
                 http, 20_000, i -> request(optimizer, "app" + i % applications, "exact")));
-        HttpRequest overview =
-            HttpRequest.newBuilder(URI.create(optimizer.address() + "/applications?limit=50"))
-                .header("Authorization", "Bearer " + TOKEN)
-                .build();
+        String overview = optimizer.address() + "/applications?limit=50";
         print(
             "GET /applications, %d applications".formatted(applications),
-            Timings.of(5, 20, round -> status(overview)));
+            Timings.of(5, 20, () -> Http.get(overview, TOKEN)));
         print("optimizer, resident after", residentMib(optimizer.process().pid()));
       }
     }
@@ -171,9 +160,14 @@ public final class Bench {
       PrometheusServer prometheus = PrometheusServer.start(scene, "prometheus", exporter.port());
       OptimizerService optimizer = optimizerOn(scene, prometheus.address());
       HttpRequest request = request(optimizer, "shop", "milp");
-      Await.until("planned from Prometheus", Duration.ofSeconds(90), () -> status(request) == 200);
-      print(
-          "POST /optimize, real Prometheus, milp", Timings.of(1000, 2000, round -> send(request)));
+      Await.until(
+          "planned from Prometheus",
+          Duration.ofSeconds(90),
+          () ->
+              Unchecked.io(() -> http.send(request, HttpResponse.BodyHandlers.discarding()))
+                      .statusCode()
+                  == 200);
+      print("POST /optimize, real Prometheus, milp", Timings.of(1000, 2000, () -> send(request)));
     }
   }
 
@@ -191,11 +185,7 @@ public final class Bench {
          "engine": "%s", "overrides": {"service_level": %s}}
         """
             .formatted(target.group(), target.job(), engine, serviceLevel);
-    return HttpRequest.newBuilder(URI.create(optimizer.address() + "/optimize"))
-        .header("Authorization", "Bearer " + TOKEN)
-        .header("Content-Type", "application/json")
-        .POST(HttpRequest.BodyPublishers.ofString(body))
-        .build();
+    return optimizer.planRequest(body).build();
   }
 
   private void send(HttpRequest request) throws IOException, InterruptedException {
@@ -205,23 +195,8 @@ public final class Bench {
     }
   }
 
-  private int status(HttpRequest request) {
-    try {
-      return http.send(request, HttpResponse.BodyHandlers.ofString()).statusCode();
-    } catch (IOException e) {
-      return 0;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return 0;
-    }
-  }
-
   static String residentMib(long pid) {
     return ProcessStatus.of(pid, "VmRSS").orElseThrow() / 1024 + " MiB";
-  }
-
-  private static long millisSince(long nanos) {
-    return Duration.ofNanos(System.nanoTime() - nanos).toMillis();
   }
 
   static void print(String what, Object figure) {

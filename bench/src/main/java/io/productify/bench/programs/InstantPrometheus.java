@@ -4,13 +4,9 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.productify.e2e.process.LocalServer;
 import java.io.IOException;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Collectors;
 
 /**
  * Answers all queries of the optimizer at once, with a wave of requests and two allocations. So the
@@ -26,7 +22,8 @@ final class InstantPrometheus implements AutoCloseable {
 
   InstantPrometheus() {
     server = LocalServer.open();
-    server.createContext("/api/v1/query_range", exchange -> send(exchange, load(of(exchange))));
+    server.createContext(
+        "/api/v1/query_range", exchange -> send(exchange, load(LocalServer.query(exchange))));
     server.createContext("/api/v1/query", exchange -> send(exchange, allocation()));
     server.setExecutor(threads);
     server.start();
@@ -34,14 +31,6 @@ final class InstantPrometheus implements AutoCloseable {
 
   String address() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
-  }
-
-  private static Map<String, String> of(HttpExchange exchange) {
-    return Arrays.stream(exchange.getRequestURI().getRawQuery().split("&"))
-        .map(parameter -> parameter.split("=", 2))
-        .collect(
-            Collectors.toMap(
-                pair -> pair[0], pair -> URLDecoder.decode(pair[1], StandardCharsets.UTF_8)));
   }
 
   private static String load(Map<String, String> query) {
@@ -76,11 +65,7 @@ final class InstantPrometheus implements AutoCloseable {
   }
 
   private static void send(HttpExchange exchange, String body) throws IOException {
-    byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-    exchange.getResponseHeaders().add("Content-Type", "application/json");
-    exchange.sendResponseHeaders(200, bytes.length);
-    exchange.getResponseBody().write(bytes);
-    exchange.close();
+    LocalServer.answer(exchange, 200, LocalServer.JSON, body);
   }
 
   @Override

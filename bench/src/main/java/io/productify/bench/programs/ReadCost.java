@@ -1,15 +1,14 @@
 package io.productify.bench.programs;
 
+import io.productify.e2e.parts.Http;
 import io.productify.e2e.parts.OptimizerService;
 import io.productify.e2e.parts.Parts;
+import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.SampleWriter;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.parts.WallClock;
 import io.productify.e2e.process.Await;
-import io.productify.e2e.process.ChildProcess;
-import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -29,8 +28,6 @@ import java.util.stream.LongStream;
  */
 public final class ReadCost {
 
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private static final Instant START = Instant.parse("2026-01-07T12:30:00Z");
   private static final Duration STEP = Duration.ofSeconds(15);
 
@@ -44,8 +41,7 @@ public final class ReadCost {
   private final List<WrittenDeployment> fleet;
   private final int rounds;
   private final WallClock clock;
-  private final String host = "127.0.0.1:" + FreePorts.next();
-  private final ChildProcess prometheus;
+  private final PrometheusServer prometheus;
 
   private ReadCost(Scene scene, List<WrittenDeployment> fleet, int minutes)
       throws IOException, InterruptedException {
@@ -56,7 +52,7 @@ public final class ReadCost {
     }
     this.fleet = fleet;
     this.rounds = (int) Duration.ofMinutes(minutes).dividedBy(STEP);
-    this.prometheus = WrittenFleet.emptyPrometheus(scene, host);
+    this.prometheus = PrometheusServer.start(scene, "prometheus", Map.of());
     long window = START.minus(Duration.ofMinutes(255)).getEpochSecond();
     long end = START.plus(STEP.multipliedBy(2L * FIRST_ROUNDS + rounds)).getEpochSecond();
     long[] times =
@@ -65,7 +61,7 @@ public final class ReadCost {
                 at -> at < end,
                 at -> at + (at < window ? OLD_SCRAPE_SECONDS : WrittenDeployment.SCRAPE_SECONDS))
             .toArray();
-    SampleWriter writer = new SampleWriter("http://" + host);
+    SampleWriter writer = new SampleWriter(prometheus.address());
     for (WrittenDeployment each : fleet) {
       each.write(writer, times);
     }
@@ -133,13 +129,11 @@ public final class ReadCost {
   /** Rounds follow each other at once, so no read has a deadline. */
   private OptimizerService start(Scene own) {
     Map<String, String> settings = new HashMap<>(clock.environment());
-    settings.put("OPTIMIZER_SCRAPE_INTERVAL_SECONDS", Long.toString(STEP.toSeconds()));
     settings.put("OPTIMIZER_REQUEST_TIMEOUT_MS", Long.toString(Await.LIMIT.toMillis()));
-    settings.put("OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS", "600");
-    settings.put("OPTIMIZER_PROMETHEUS_URL", "http://" + host);
+    settings.put("OPTIMIZER_PROMETHEUS_URL", prometheus.address());
     settings.put("OPTIMIZER_PROMETHEUS_TIMEOUT_MS", Long.toString(Await.LIMIT.toMillis()));
     settings.put("QUARKUS_HTTP_IDLE_TIMEOUT", Await.LIMIT.toString());
-    return OptimizerService.start(own, Bench.TOKEN, settings);
+    return Bench.start(own, settings);
   }
 
   private void plan(OptimizerService optimizer, boolean cpu, int first, int times)
@@ -147,7 +141,7 @@ public final class ReadCost {
     for (int round = first; round < first + times; round++) {
       for (WrittenDeployment each : fleet) {
         setClock(round);
-        send(StoreGuest.plan(optimizer, each.request(cpu)));
+        send(optimizer.planRequest(each.request(cpu)));
       }
     }
   }
@@ -163,13 +157,14 @@ public final class ReadCost {
       for (WrittenDeployment each : fleet) {
         send(
             StoreGuest.query(
-                "http://" + host, each.plainQuery(cpu), START.plus(STEP.multipliedBy(round))));
+                prometheus.address(), each.plainQuery(cpu), START.plus(STEP.multipliedBy(round))));
       }
     }
   }
 
   private static void send(HttpRequest.Builder request) throws IOException, InterruptedException {
-    HttpResponse<String> answer = HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    HttpResponse<String> answer =
+        Http.CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
     if (answer.statusCode() != 200) {
       throw new IOException(answer.uri().getPath() + " answers " + answer.body());
     }
@@ -179,9 +174,9 @@ public final class ReadCost {
   private long millisAtRest() throws InterruptedException {
     long before;
     do {
-      before = StoreGuest.millis(prometheus);
+      before = StoreGuest.millis(prometheus.process());
       Thread.sleep(3000);
-    } while (StoreGuest.millis(prometheus) > before + 20);
+    } while (StoreGuest.millis(prometheus.process()) > before + 20);
     return before;
   }
 }

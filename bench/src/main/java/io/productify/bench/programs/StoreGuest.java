@@ -53,16 +53,11 @@ final class StoreGuest {
   StoreGuest(Scene scene, WrittenFleet fleet) {
     this.fleet = fleet;
     this.optimizer =
-        OptimizerService.start(
+        Bench.start(
             scene,
-            Bench.TOKEN,
             Map.of(
                 "OPTIMIZER_PROMETHEUS_URL",
-                fleet.address,
-                "OPTIMIZER_SCRAPE_INTERVAL_SECONDS",
-                "15",
-                "OPTIMIZER_PLAN_PLAN_LOOKAHEAD_SECONDS",
-                "600",
+                fleet.prometheus.address(),
                 "OPTIMIZER_JAVA_OPTS",
                 JAVA_OPTIONS));
   }
@@ -70,7 +65,7 @@ final class StoreGuest {
   /** Sends the request of a service, and does not wait for the answer. */
   void ask(int number) {
     WrittenService service = fleet.services.get(number);
-    HttpRequest.Builder request = plan(optimizer, service.request());
+    HttpRequest.Builder request = optimizer.planRequest(service.request());
     var _ =
         HTTP.sendAsync(
                 request.timeout(Duration.ofSeconds(5)).build(),
@@ -111,13 +106,6 @@ final class StoreGuest {
         .header("Accept-Encoding", "gzip");
   }
 
-  static HttpRequest.Builder plan(OptimizerService optimizer, String body) {
-    return HttpRequest.newBuilder(URI.create(optimizer.address() + "/optimize"))
-        .header("Authorization", "Bearer " + Bench.TOKEN)
-        .header("Content-Type", "application/json")
-        .POST(HttpRequest.BodyPublishers.ofString(body));
-  }
-
   /**
    * Returns the sums since the start.
    *
@@ -125,7 +113,9 @@ final class StoreGuest {
    */
   Map<Figure, Long> sums(WrittenFleet unread) throws IOException {
     Map<Figure, Long> sums = new HashMap<>(counted);
-    sums.put(Figure.STORE_MILLIS, millis(fleet.prometheus) - millis(unread.prometheus));
+    sums.put(
+        Figure.STORE_MILLIS,
+        millis(fleet.prometheus.process()) - millis(unread.prometheus.process()));
     sums.put(Figure.OPTIMIZER_MILLIS, millis(optimizer.process()));
     sums.put(Figure.COMPILER_MILLIS, compilerMillis(optimizer.process()));
     return sums;

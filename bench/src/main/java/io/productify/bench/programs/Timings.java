@@ -8,7 +8,7 @@ final class Timings {
 
   /** The work to time. */
   interface Work {
-    void run(int round) throws Exception;
+    void run() throws Exception;
   }
 
   private static final double NANOS_PER_MILLI = 1e6;
@@ -22,29 +22,17 @@ final class Timings {
 
   /** Does the work {@code warmUp} times untimed, then {@code rounds} times. */
   static Timings of(int warmUp, int rounds, Work work) throws Exception {
-    for (int i = 0; i < warmUp; i++) {
-      work.run(i);
-    }
-    double[] millis = new double[rounds];
-    for (int i = 0; i < rounds; i++) {
-      long start = System.nanoTime();
-      work.run(warmUp + i);
-      millis[i] = (System.nanoTime() - start) / NANOS_PER_MILLI;
-    }
-    return new Timings(millis);
+    return inTurns(warmUp, rounds, work)[0];
   }
 
-  /**
-   * Does several kinds of work in turns, so that a busy moment slows all alike. Only the second
-   * half is timed.
-   */
-  static Timings[] inTurns(int rounds, Work... kinds) throws Exception {
+  /** Does so with several kinds of work in turns, so that a busy moment slows all alike. */
+  static Timings[] inTurns(int warmUp, int rounds, Work... kinds) throws Exception {
     double[][] millis = new double[kinds.length][rounds];
-    for (int round = 0; round < 2 * rounds; round++) {
+    for (int round = -warmUp; round < rounds; round++) {
       for (int kind = 0; kind < kinds.length; kind++) {
         long start = System.nanoTime();
-        kinds[kind].run(round);
-        millis[kind][round % rounds] = (System.nanoTime() - start) / NANOS_PER_MILLI;
+        kinds[kind].run();
+        millis[kind][Math.max(0, round)] = (System.nanoTime() - start) / NANOS_PER_MILLI;
       }
     }
     return Arrays.stream(millis).map(Timings::new).toArray(Timings[]::new);

@@ -1,10 +1,8 @@
 package io.productify.bench.programs;
 
-import io.productify.e2e.parts.Http;
+import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.SampleWriter;
 import io.productify.e2e.parts.Scene;
-import io.productify.e2e.process.ChildProcess;
-import io.productify.e2e.process.FreePorts;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,16 +16,13 @@ import java.util.concurrent.TimeUnit;
 final class WrittenFleet {
 
   final List<WrittenService> services = new ArrayList<>();
-  final ChildProcess prometheus;
-  final String address;
+  final PrometheusServer prometheus;
 
   private final SampleWriter writer;
 
   WrittenFleet(Scene scene, int size) throws IOException, InterruptedException {
-    String host = "127.0.0.1:" + FreePorts.next();
-    address = "http://" + host;
-    prometheus = emptyPrometheus(scene, host);
-    writer = new SampleWriter(address);
+    prometheus = PrometheusServer.start(scene, "prometheus", Map.of());
+    writer = new SampleWriter(prometheus.address());
     long now = Instant.now().getEpochSecond();
     // Samples are five seconds older than the end of a step.
     long scraped = now - (now + 5) % WrittenService.STEP_SECONDS;
@@ -38,24 +33,6 @@ final class WrittenFleet {
     ScheduledExecutorService scrapes = Executors.newSingleThreadScheduledExecutor();
     var _ = scrapes.scheduleWithFixedDelay(this::scrape, 0, 1, TimeUnit.SECONDS);
     scene.own(scrapes::shutdownNow);
-  }
-
-  /** Starts a Prometheus that takes samples of any age. */
-  static ChildProcess emptyPrometheus(Scene scene, String host) {
-    ChildProcess prometheus =
-        scene.start(
-            "prometheus",
-            List.of(
-                "prometheus",
-                "--config.file=" + scene.write("prometheus.yml", "global: {}\n"),
-                "--storage.tsdb.path=" + scene.emptyDirectory("data"),
-                "--storage.tsdb.min-block-duration=30d",
-                "--storage.tsdb.max-block-duration=30d",
-                "--web.enable-remote-write-receiver",
-                "--web.listen-address=" + host),
-            Map.of());
-    prometheus.awaitReady("answered", () -> Http.answers("http://" + host + "/-/ready"));
-    return prometheus;
   }
 
   private void scrape() {

@@ -98,15 +98,7 @@ final class WrittenService {
      "current_replicas": %2$d, "min_replicas": 2, "max_replicas": 100,
      "plan_interval_seconds": 15, "overrides": {"service_level": 99.9}}
     """
-        .formatted(name(), running());
-  }
-
-  private String name() {
-    return name;
-  }
-
-  private int running() {
-    return running;
+        .formatted(name, running);
   }
 
   boolean order(int count) {
