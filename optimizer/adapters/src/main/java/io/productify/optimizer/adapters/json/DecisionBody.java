@@ -12,7 +12,6 @@ import io.productify.optimizer.plan.request.Stage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -110,13 +109,13 @@ public record DecisionBody(
 
     static CountsBody of(DecisionSummary decision) {
       PlanRequest.Counts counts = decision.counts();
-      OptionalInt before = decision.askedBefore();
+
       return new CountsBody(
           counts.current(),
           counts.pending(),
           counts.limits().min(),
           counts.limits().max(),
-          before.isPresent() ? (Integer) before.getAsInt() : null);
+          Nullables.orNull(decision.askedBefore()));
     }
   }
 
@@ -189,11 +188,11 @@ public record DecisionBody(
 
     static LoadBody of(DecisionSummary.Load load) {
       return new LoadBody(
-          finite(load.observed()),
-          finite(load.expected()),
-          finite(load.upper()),
-          finite(load.demand()),
-          finite(load.capacity()),
+          Nullables.finite(load.observed()),
+          Nullables.finite(load.expected()),
+          Nullables.finite(load.upper()),
+          Nullables.finite(load.demand()),
+          Nullables.finite(load.capacity()),
           load.health().regime(),
           Nullables.orNull(load.health().driftScore()));
     }
@@ -263,9 +262,5 @@ public record DecisionBody(
       }
     }
     return named;
-  }
-
-  private static @Nullable Double finite(double value) {
-    return Double.isFinite(value) ? (Double) value : null;
   }
 }

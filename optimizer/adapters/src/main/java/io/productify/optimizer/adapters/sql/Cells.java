@@ -2,12 +2,9 @@ package io.productify.optimizer.adapters.sql;
 
 import io.productify.optimizer.plan.request.Stage;
 import java.math.BigDecimal;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,36 +13,11 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** Builds statements, and converts values to the cells of a table and back. */
+/** Converts values to the cells of a table and back. */
 final class Cells {
 
   private Cells() {}
-
-  /** Returns the statement that inserts a row, or replaces the row with the same key. */
-  static String upsert(String table, List<String> key, List<String> others) {
-    return "insert into %s (%s, %s) values (%s) on conflict (%s) do update set %s"
-        .formatted(
-            table,
-            String.join(", ", key),
-            String.join(", ", others),
-            String.join(", ", Collections.nCopies(key.size() + others.size(), "?")),
-            String.join(", ", key),
-            others.stream()
-                .map(name -> name + " = excluded." + name)
-                .collect(Collectors.joining(", ")));
-  }
-
-  /** Runs a statement, and returns the number of rows that it has changed. */
-  static int update(Connection connection, String sql, Object... values) throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(sql)) {
-      for (int i = 0; i < values.length; i++) {
-        statement.setObject(i + 1, values[i]);
-      }
-      return statement.executeUpdate();
-    }
-  }
 
   static String counts(List<Integer> counts) {
     return counts.stream().map(String::valueOf).collect(Collectors.joining(","));
@@ -83,19 +55,6 @@ final class Cells {
           .forEach(stage -> millis.put(stage, Double.valueOf(sides[1])));
     }
     return millis;
-  }
-
-  /** Returns null for {@code NaN} and infinity. */
-  static @Nullable Double finite(double value) {
-    return Double.isFinite(value) ? (Double) value : null;
-  }
-
-  static @Nullable Double orNull(OptionalDouble value) {
-    return value.isPresent() ? (Double) value.getAsDouble() : null;
-  }
-
-  static @Nullable Integer orNull(OptionalInt value) {
-    return value.isPresent() ? (Integer) value.getAsInt() : null;
   }
 
   static OptionalInt optionalInt(ResultSet row, String column) throws SQLException {

@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.sql;
 
+import io.productify.optimizer.adapters.json.Nullables;
 import io.productify.optimizer.forecast.accuracy.ForecastHealth;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.load.Identity;
@@ -18,11 +19,9 @@ import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanRequest.Check;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -31,6 +30,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The tables {@code decisions}, and {@code decision_shadows} with the plans of shadow engines. */
@@ -39,32 +39,32 @@ final class DecisionTable {
   /** Most rows that are deleted at once. */
   static final int DELETED = 1000;
 
-  /**
-   * A row of one of the two tables, before it is written.
-   *
-   * @param decision a decision, or empty
-   * @param shadow the plan of a shadow engine, or empty
-   * @param outcome the outcome of the decision with an id, or empty
-   * @param atMillis when it was made, epoch milliseconds
-   */
-  record Row(
-      Optional<DecisionSummary> decision,
-      Optional<ShadowPlan> shadow,
-      Optional<Map.Entry<String, DecisionSummary.Outcome>> outcome,
-      long atMillis) {
+  /** A statement that waits to be written. Its values are made on the writer's thread. */
+  record Row(String statement, Supplier<List<?>> values) {
 
     static Row of(DecisionSummary decision) {
-      long atMillis = decision.stamp().now().toEpochMilli();
-      return new Row(Optional.of(decision), Optional.empty(), Optional.empty(), atMillis);
+      return new Row(
+          UPSERT, () -> COLUMNS.stream().map(column -> column.value().apply(decision)).toList());
     }
 
     static Row of(ShadowPlan shadow, long atMillis) {
-      return new Row(Optional.empty(), Optional.of(shadow), Optional.empty(), atMillis);
+      return new Row(
+          UPSERT_SHADOW,
+          () ->
+              List.of(
+                  shadow.decisionId(),
+                  shadow.engine(),
+                  atMillis,
+                  shadow.outcome().label(),
+                  Cells.counts(shadow.planned()),
+                  shadow.failure(),
+                  shadow.millis()));
     }
 
-    static Row of(String id, DecisionSummary.Outcome outcome, long atMillis) {
+    static Row of(String id, DecisionSummary.Outcome outcome) {
       return new Row(
-          Optional.empty(), Optional.empty(), Optional.of(Map.entry(id, outcome)), atMillis);
+          SET_OUTCOME,
+          () -> List.of(outcome.before(), outcome.asked(), outcome.after(), outcome.error(), id));
     }
   }
 
@@ -99,7 +99,7 @@ final class DecisionTable {
           new Column("pending_replicas", d -> d.counts().pending()),
           new Column("min_replicas", d -> d.counts().limits().min()),
           new Column("max_replicas", d -> d.counts().limits().max()),
-          new Column("asked_before", d -> Cells.orNull(d.askedBefore())),
+          new Column("asked_before", d -> Nullables.orNull(d.askedBefore())),
           new Column("desired", d -> d.desired().stream().findFirst().orElse(null)),
           new Column("direction", d -> d.direction().label()),
           answer("planned", answer -> Cells.counts(answer.planned())),
@@ -113,18 +113,18 @@ final class DecisionTable {
               "limits",
               d -> Cells.words(d.answer().map(DecisionSummary.Answer::limits).orElse(List.of()))),
           new Column("blocked_by", d -> d.triggers().blockedBy().orElse(null)),
-          new Column("score", d -> Cells.orNull(d.triggers().score())),
-          load("observed_rps", load -> Cells.finite(load.observed())),
-          load("forecast_rps", load -> Cells.finite(load.expected())),
-          load("upper_rps", load -> Cells.finite(load.upper())),
+          new Column("score", d -> Nullables.orNull(d.triggers().score())),
+          load("observed_rps", load -> Nullables.finite(load.observed())),
+          load("forecast_rps", load -> Nullables.finite(load.expected())),
+          load("upper_rps", load -> Nullables.finite(load.upper())),
           load("regime", load -> load.health().regime()),
-          load("drift", load -> Cells.orNull(load.health().driftScore())),
-          load("demand", load -> Cells.finite(load.demand())),
-          load("capacity", load -> Cells.finite(load.capacity())),
+          load("drift", load -> Nullables.orNull(load.health().driftScore())),
+          load("demand", load -> Nullables.finite(load.demand())),
+          load("capacity", load -> Nullables.finite(load.capacity())),
           slo("service_level", SloStatus::serviceLevel),
           slo("service_level_days", SloStatus::windowDays),
-          slo("served_percent", slo -> Cells.finite(slo.served())),
-          slo("error_budget_left", slo -> Cells.finite(slo.budgetLeft())),
+          slo("served_percent", slo -> Nullables.finite(slo.served())),
+          slo("error_budget_left", slo -> Nullables.finite(slo.budgetLeft())),
           slo("service_level_learning", SloStatus::learning),
           slo("lost_percent", slo -> slo.measured().map(SloStatus.Counted::lost).orElse(null)),
           new Column("host_signal", d -> d.triggers().hostSignal().orElse(null)),
@@ -132,13 +132,18 @@ final class DecisionTable {
 
   /** Replaces a row that exists already, because a write that failed half-way is repeated. */
   private static final String UPSERT =
-      Cells.upsert("decisions", List.of("id"), COLUMNS.stream().skip(1).map(Column::name).toList());
+      Statements.upsert(
+          "decisions", List.of("id"), COLUMNS.stream().skip(1).map(Column::name).toList());
 
   private static final String UPSERT_SHADOW =
-      Cells.upsert(
+      Statements.upsert(
           "decision_shadows",
           List.of("decision_id", "engine"),
           List.of("at_millis", "outcome", "planned", "failure", "millis"));
+
+  private static final String SET_OUTCOME =
+      "update decisions set outcome_before = ?, outcome_asked = ?, outcome_after = ?,"
+          + " outcome_error = ? where id = ?";
 
   private DecisionTable() {}
 
@@ -160,41 +165,11 @@ final class DecisionTable {
     return new Column(name, d -> d.slo().map(value).orElse(null));
   }
 
+  /** The outcomes come last, because their decisions may be among the rows. */
   static void write(Connection connection, List<Row> rows) throws SQLException {
-    try (PreparedStatement decisions = connection.prepareStatement(UPSERT);
-        PreparedStatement shadows = connection.prepareStatement(UPSERT_SHADOW)) {
-      for (Row row : rows) {
-        if (row.decision().isPresent()) {
-          bind(decisions, row.decision().get());
-          decisions.addBatch();
-        }
-        if (row.shadow().isPresent()) {
-          bind(shadows, row.shadow().get(), row.atMillis());
-          shadows.addBatch();
-        }
-      }
-      decisions.executeBatch();
-      shadows.executeBatch();
-    }
-    for (Row row : rows) {
-      if (row.outcome().isPresent()) {
-        write(connection, row.outcome().get().getKey(), row.outcome().get().getValue());
-      }
-    }
-  }
-
-  private static void write(Connection connection, String id, DecisionSummary.Outcome outcome)
-      throws SQLException {
-    try (PreparedStatement statement =
-        connection.prepareStatement(
-            "update decisions set outcome_before = ?, outcome_asked = ?, outcome_after = ?,"
-                + " outcome_error = ? where id = ?")) {
-      statement.setInt(1, outcome.before());
-      statement.setInt(2, outcome.asked());
-      statement.setInt(3, outcome.after());
-      statement.setString(4, outcome.error());
-      statement.setString(5, id);
-      statement.executeUpdate();
+    for (String sql : List.of(UPSERT, UPSERT_SHADOW, SET_OUTCOME)) {
+      List<Row> alike = rows.stream().filter(row -> row.statement().equals(sql)).toList();
+      Statements.updateEach(connection, sql, alike, row -> row.values().get());
     }
   }
 
@@ -210,34 +185,12 @@ final class DecisionTable {
                 error));
   }
 
-  private static void bind(PreparedStatement statement, DecisionSummary decision)
-      throws SQLException {
-    for (int i = 0; i < COLUMNS.size(); i++) {
-      statement.setObject(i + 1, COLUMNS.get(i).value().apply(decision));
-    }
-  }
-
-  private static void bind(PreparedStatement statement, ShadowPlan shadow, long atMillis)
-      throws SQLException {
-    statement.setString(1, shadow.decisionId());
-    statement.setString(2, shadow.engine());
-    statement.setLong(3, atMillis);
-    statement.setString(4, shadow.outcome().label());
-    statement.setString(5, Cells.counts(shadow.planned()));
-    statement.setString(6, shadow.failure());
-    statement.setDouble(7, shadow.millis());
-  }
-
   /** Returns the time of the newest decision up to a time that has not failed; 0 without one. */
   static long newestPlanUntil(Connection connection, long millis) throws SQLException {
-    try (PreparedStatement statement =
-            SqlDecisionLog.prepared(
-                connection,
-                "select at_millis from decisions where at_millis <= ? and error is null order by at_millis desc limit 1",
-                List.of(millis));
-        ResultSet row = statement.executeQuery()) {
-      return row.next() ? row.getLong(1) : 0;
-    }
+    return Statements.number(
+        connection,
+        "select at_millis from decisions where at_millis <= ? and error is null order by at_millis desc limit 1",
+        millis);
   }
 
   /**
@@ -249,16 +202,17 @@ final class DecisionTable {
         "delete from %1$s where %2$s in"
             + " (select %2$s from %1$s where at_millis < ? order by at_millis limit ?)";
     return Math.max(
-        Cells.update(connection, sql.formatted("decisions", "id"), millis, rows),
-        Cells.update(connection, sql.formatted("decision_shadows", "decision_id"), millis, rows));
+        Statements.update(connection, sql.formatted("decisions", "id"), millis, rows),
+        Statements.update(
+            connection, sql.formatted("decision_shadows", "decision_id"), millis, rows));
   }
 
   /** Deletes decisions with the plans of their shadow engines. */
   static void delete(Connection connection, List<String> ids) throws SQLException {
     if (!ids.isEmpty()) {
-      String marks = " in (" + String.join(", ", Collections.nCopies(ids.size(), "?")) + ")";
-      Cells.update(connection, "delete from decisions where id" + marks, ids.toArray());
-      Cells.update(
+      String marks = " in (" + Statements.marks(ids.size()) + ")";
+      Statements.update(connection, "delete from decisions where id" + marks, ids.toArray());
+      Statements.update(
           connection, "delete from decision_shadows where decision_id" + marks, ids.toArray());
     }
   }
@@ -380,11 +334,13 @@ final class DecisionTable {
             : slo);
   }
 
-  /** Reads the current row of {@code decision_shadows}. */
-  static ShadowPlan readShadow(ResultSet row, ScalingTarget target) throws SQLException {
+  /** Reads the current row of {@code decision_shadows}, given the target of each decision. */
+  static ShadowPlan readShadow(ResultSet row, Map<String, ScalingTarget> targets)
+      throws SQLException {
+    String id = row.getString("decision_id");
     return new ShadowPlan(
-        row.getString("decision_id"),
-        target,
+        id,
+        Objects.requireNonNull(targets.get(id)),
         row.getString("engine"),
         Cells.constant(ShadowPlan.Outcome.class, row.getString("outcome")),
         Cells.counts(row.getString("planned")),

@@ -4,13 +4,11 @@ import io.productify.optimizer.adapters.documents.OldDocuments;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.state.StateRecord;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 /** The documents in the table {@code last_known}, and their conditional write. */
 final class DocumentRows {
@@ -46,45 +44,37 @@ final class DocumentRows {
   static List<StateRecord> write(
       Connection connection, List<LastKnownTable.Known> facts, String writtenBy)
       throws SQLException {
-    List<ScalingTarget> targets = new ArrayList<>();
+    List<LastKnownTable.Known> documents =
+        facts.stream().filter(known -> known.fact() instanceof StateRecord.Document).toList();
+    int[] written =
+        Statements.updateEach(connection, WRITE, documents, known -> values(known, writtenBy));
     List<StateRecord> unread = new ArrayList<>();
-    try (PreparedStatement statement = connection.prepareStatement(WRITE)) {
-      for (LastKnownTable.Known known : facts) {
-        if (known.fact() instanceof StateRecord.Document document) {
-          bind(statement, document.target());
-          statement.setLong(4, known.atMillis());
-          statement.setString(5, document.text());
-          statement.setLong(6, document.version() + 1);
-          statement.setLong(7, document.author());
-          statement.setString(8, writtenBy);
-          statement.addBatch();
-          targets.add(document.target());
-        }
-      }
-      int[] written = statement.executeBatch();
-      for (int i = 0; i < written.length; i++) {
-        if (written[i] == 0) {
-          read(connection, targets.get(i)).ifPresent(unread::add);
-        }
+    for (int i = 0; i < written.length; i++) {
+      if (written[i] == 0) {
+        unread.addAll(read(connection, ((StateRecord.Document) documents.get(i).fact()).target()));
       }
     }
     return unread;
   }
 
-  private static void bind(PreparedStatement statement, ScalingTarget target) throws SQLException {
-    statement.setString(1, target.group());
-    statement.setString(2, target.app());
-    statement.setString(3, target.task());
+  private static List<?> values(LastKnownTable.Known known, String writtenBy) {
+    StateRecord.Document document = (StateRecord.Document) known.fact();
+    ScalingTarget target = document.target();
+    return List.of(
+        target.group(),
+        target.app(),
+        target.task(),
+        known.atMillis(),
+        document.text(),
+        document.version() + 1,
+        document.author(),
+        writtenBy);
   }
 
-  private static Optional<StateRecord> read(Connection connection, ScalingTarget target)
+  private static List<StateRecord> read(Connection connection, ScalingTarget target)
       throws SQLException {
-    try (PreparedStatement statement = connection.prepareStatement(READ)) {
-      bind(statement, target);
-      try (ResultSet row = statement.executeQuery()) {
-        return row.next() ? Optional.of(of(row, target)) : Optional.empty();
-      }
-    }
+    return Statements.select(
+        connection, READ, row -> of(row, target), target.group(), target.app(), target.task());
   }
 
   static StateRecord of(ResultSet row, ScalingTarget target) throws SQLException {

@@ -2,10 +2,8 @@ package io.productify.optimizer.adapters.sql;
 
 import java.nio.file.Files;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.sqlite.SQLiteConfig;
@@ -15,6 +13,9 @@ import org.sqlite.SQLiteConfig;
  * state is copied into memory and migrated there, so the file stays as it is.
  */
 final class FullVolume {
+
+  private static final String DEFINITIONS =
+      "select sql from old.sqlite_master where sql is not null and name not like 'sqlite%' order by type <> 'table'";
 
   private FullVolume() {}
 
@@ -27,8 +28,8 @@ final class FullVolume {
         Statement statement = memory.createStatement()) {
       // With this lock, the index of the write-ahead log needs no file.
       statement.execute("pragma locking_mode = exclusive");
-      Cells.update(memory, "attach ? as old", database.file().toString());
-      for (String definition : definitions(statement)) {
+      Statements.update(memory, "attach ? as old", database.file().toString());
+      for (String definition : Statements.select(memory, DEFINITIONS, row -> row.getString(1))) {
         statement.execute(definition);
       }
       statement.execute("insert into decision_log_version select * from old.decision_log_version");
@@ -40,17 +41,5 @@ final class FullVolume {
       // The caller reports the error that has led here.
       return Optional.empty();
     }
-  }
-
-  private static List<String> definitions(Statement statement) throws SQLException {
-    List<String> definitions = new ArrayList<>();
-    try (ResultSet row =
-        statement.executeQuery(
-            "select sql from old.sqlite_master where sql is not null and name not like 'sqlite%' order by type <> 'table'")) {
-      while (row.next()) {
-        definitions.add(row.getString(1));
-      }
-    }
-    return definitions;
   }
 }

@@ -6,17 +6,18 @@ import io.productify.optimizer.plan.engine.reactive.ReactiveState;
 import io.productify.optimizer.plan.engine.reactive.Trigger;
 import io.productify.optimizer.state.StateRecord;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The table {@code last_known}: the facts that survive a restart. */
@@ -43,22 +44,28 @@ final class LastKnownTable {
   /** The clocks of two instances differ by less. A fact from further ahead had a wrong one. */
   static final long SKEW_MILLIS = Duration.ofMinutes(1).toMillis();
 
+  private static final List<String> KINDS =
+      List.of(SIZE, RESPONSE, ASKED, ACTED, LATENCY, DocumentRows.KIND);
+
+  private static final List<String> KEY = List.of("kind", "task_group", "app", "task");
+
+  /** A fact has only some of the columns of values. */
+  private static final List<String> COLUMNS =
+      List.of(
+          "at_millis",
+          "cpu_mhz",
+          "memory_bytes",
+          "response_seconds",
+          "asked_count",
+          "acted_from",
+          "acted_millis",
+          "acted_for",
+          "latency_limit",
+          "written_by");
+
   /** An instance that was disconnected must not overwrite newer facts of others. */
   private static final String UPSERT =
-      Cells.upsert(
-              "last_known",
-              List.of("kind", "task_group", "app", "task"),
-              List.of(
-                  "at_millis",
-                  "cpu_mhz",
-                  "memory_bytes",
-                  "response_seconds",
-                  "asked_count",
-                  "acted_from",
-                  "acted_millis",
-                  "acted_for",
-                  "latency_limit",
-                  "written_by"))
+      Statements.upsert("last_known", KEY, COLUMNS)
           + " where excluded.at_millis >= last_known.at_millis or last_known.at_millis > ?";
 
   private static final String NEWEST =
@@ -78,87 +85,71 @@ final class LastKnownTable {
         or (app = '' and exists (select 1 from decisions d where d.task_group = last_known.task_group and d.at_millis >= ?)))
       """;
 
-  private static final int KEY_COLUMNS = 4;
-  private static final int VALUE_COLUMNS = 8;
-
   private LastKnownTable() {}
 
   /** Writes facts, and returns the stored documents that have refused theirs. */
   static List<StateRecord> write(
       Connection connection, List<Known> facts, String writtenBy, long nowMillis)
       throws SQLException {
-    if (facts.isEmpty()) {
-      return List.of();
-    }
-    try (PreparedStatement statement = connection.prepareStatement(UPSERT)) {
-      for (Known known : facts) {
-        if (!(known.fact() instanceof StateRecord.Document)) {
-          statement.setLong(5, known.atMillis());
-          statement.setString(14, writtenBy);
-          statement.setLong(15, nowMillis + SKEW_MILLIS);
-          bind(statement, known.fact());
-          statement.addBatch();
-        }
-      }
-      statement.executeBatch();
-    }
+    List<Known> plain =
+        facts.stream().filter(known -> !(known.fact() instanceof StateRecord.Document)).toList();
+    Statements.updateEach(connection, UPSERT, plain, known -> values(known, writtenBy, nowMillis));
     return DocumentRows.write(connection, facts, writtenBy);
   }
 
-  private static void bind(PreparedStatement statement, StateRecord fact) throws SQLException {
-    if (fact instanceof StateRecord.ReplicaSize size) {
-      bindKey(statement, 1, key(SIZE, new ScalingTarget(size.group(), size.owner(), size.task())));
-      bindValues(statement, size.allocation().cpuMhz(), size.allocation().memoryBytes());
-    } else if (fact instanceof StateRecord.ResponseTime response) {
-      bindKey(statement, 1, key(RESPONSE, new ScalingTarget("", response.app(), "")));
-      bindValues(statement, null, null, response.seconds());
-    } else if (fact instanceof StateRecord.AskedCount asked) {
-      bindKey(statement, 1, key(ASKED, asked.target()));
-      bindValues(statement, null, null, null, asked.count());
-    } else if (fact instanceof StateRecord.Acted acted) {
-      bindKey(statement, 1, key(ACTED, acted.target()));
-      bindValues(
-          statement,
-          null,
-          null,
-          null,
-          acted.change().to(),
-          acted.change().from(),
-          acted.change().at().toEpochMilli(),
-          Cells.words(acted.triggers().stream().map(Trigger::name).sorted().toList()));
-    } else if (fact instanceof StateRecord.LatencyLimit limit) {
-      bindKey(statement, 1, key(LATENCY, limit.target()));
-      bindValues(
-          statement,
-          null,
-          null,
-          limit.latencySeconds(),
-          null,
-          null,
-          null,
-          null,
-          limit.requestsPerSecond());
-    }
+  private static List<?> values(Known known, String writtenBy, long nowMillis) {
+    Map<String, Object> cells = new HashMap<>(cells(known.fact()));
+    cells.put("at_millis", known.atMillis());
+    cells.put("written_by", writtenBy);
+    List<@Nullable Object> values = new ArrayList<>(key(known.fact()));
+    COLUMNS.forEach(column -> values.add(cells.get(column)));
+    values.add(nowMillis + SKEW_MILLIS);
+    return values;
+  }
+
+  private static Map<String, ?> cells(StateRecord fact) {
+    return switch (fact) {
+      case StateRecord.ReplicaSize size ->
+          Map.of(
+              "cpu_mhz",
+              size.allocation().cpuMhz(),
+              "memory_bytes",
+              size.allocation().memoryBytes());
+      case StateRecord.ResponseTime response -> Map.of("response_seconds", response.seconds());
+      case StateRecord.AskedCount asked -> Map.of("asked_count", asked.count());
+      case StateRecord.Acted acted ->
+          Map.of(
+              "asked_count",
+              acted.change().to(),
+              "acted_from",
+              acted.change().from(),
+              "acted_millis",
+              acted.change().at().toEpochMilli(),
+              "acted_for",
+              Cells.words(acted.triggers().stream().map(Trigger::name).sorted().toList()));
+      case StateRecord.LatencyLimit limit ->
+          Map.of(
+              "response_seconds",
+              limit.latencySeconds(),
+              "latency_limit",
+              limit.requestsPerSecond());
+      case StateRecord.Document _ -> Map.of();
+    };
+  }
+
+  private static List<String> key(StateRecord fact) {
+    return switch (fact) {
+      case StateRecord.ReplicaSize size -> List.of(SIZE, size.group(), size.owner(), size.task());
+      case StateRecord.ResponseTime response -> List.of(RESPONSE, "", response.app(), "");
+      case StateRecord.AskedCount asked -> key(ASKED, asked.target());
+      case StateRecord.Acted acted -> key(ACTED, acted.target());
+      case StateRecord.LatencyLimit limit -> key(LATENCY, limit.target());
+      case StateRecord.Document document -> key(DocumentRows.KIND, document.target());
+    };
   }
 
   private static List<String> key(String kind, ScalingTarget about) {
     return List.of(kind, about.group(), about.app(), about.task());
-  }
-
-  private static void bindKey(PreparedStatement statement, int first, List<String> key)
-      throws SQLException {
-    for (int i = 0; i < KEY_COLUMNS; i++) {
-      statement.setString(first + i, key.get(i));
-    }
-  }
-
-  /** Binds the value columns in their order; missing values are null. */
-  private static void bindValues(PreparedStatement statement, @Nullable Object... values)
-      throws SQLException {
-    @Nullable Object[] all = Arrays.copyOf(values, VALUE_COLUMNS);
-    for (int i = 0; i < all.length; i++) {
-      statement.setObject(6 + i, all[i]);
-    }
   }
 
   /**
@@ -170,8 +161,8 @@ final class LastKnownTable {
     long day = Duration.ofDays(1).toMillis();
     long yesterday = nowMillis - day;
     long before = yesterday - day - unused.toMillis();
-    Cells.update(connection, RENEW, yesterday, yesterday - day, yesterday, yesterday);
-    return Cells.update(
+    Statements.update(connection, RENEW, yesterday, yesterday - day, yesterday, yesterday);
+    return Statements.update(
         connection,
         "delete from last_known where at_millis < ? and app not in (select app from last_known where app <> '' and at_millis >= ?)",
         before,
@@ -179,57 +170,36 @@ final class LastKnownTable {
   }
 
   static boolean isEmpty(Connection connection) throws SQLException {
-    try (PreparedStatement statement =
-            connection.prepareStatement("select 1 from last_known limit 1");
-        ResultSet row = statement.executeQuery()) {
-      return !row.next();
-    }
+    return Statements.number(connection, "select 1 from last_known limit 1") == 0;
   }
 
   /** Returns the facts of a target that other instances wrote. */
   static List<Known> ofOthers(Connection connection, ScalingTarget target, String reader)
       throws SQLException {
-    List<List<String>> keys =
-        List.of(
-            key(SIZE, new ScalingTarget(target.group(), target.sizeOwner(), target.task())),
-            key(RESPONSE, new ScalingTarget("", target.app(), "")),
+    Stream<List<String>> values =
+        Stream.of(
+            List.of(SIZE, target.group(), target.sizeOwner(), target.task()),
+            List.of(RESPONSE, "", target.app(), ""),
             key(ASKED, target),
             key(ACTED, target),
             key(LATENCY, target),
-            key(DocumentRows.KIND, target));
-    List<Known> facts = new ArrayList<>();
-    try (PreparedStatement statement = connection.prepareStatement(OF_OTHERS)) {
-      int next = 1;
-      for (List<String> key : keys) {
-        bindKey(statement, next, key);
-        next += KEY_COLUMNS;
-      }
-      statement.setString(next, reader);
-      add(statement, facts);
-    }
-    return facts;
+            key(DocumentRows.KIND, target),
+            List.of(reader));
+    return Statements.select(
+        connection, OF_OTHERS, LastKnownTable::known, values.flatMap(List::stream).toArray());
   }
 
   /** Returns the newest facts of each kind, up to a limit, with the oldest first. */
   static List<Known> read(Connection connection, int limit) throws SQLException {
     List<Known> facts = new ArrayList<>();
-    try (PreparedStatement statement = connection.prepareStatement(NEWEST)) {
-      for (String kind : List.of(SIZE, RESPONSE, ASKED, ACTED, LATENCY, DocumentRows.KIND)) {
-        statement.setString(1, kind);
-        statement.setInt(2, limit);
-        add(statement, facts);
-      }
+    for (String kind : KINDS) {
+      facts.addAll(Statements.select(connection, NEWEST, LastKnownTable::known, kind, limit));
     }
-    Collections.reverse(facts);
-    return facts;
+    return facts.reversed();
   }
 
-  private static void add(PreparedStatement question, List<Known> facts) throws SQLException {
-    try (ResultSet row = question.executeQuery()) {
-      while (row.next()) {
-        facts.add(new Known(fact(row), row.getLong("at_millis")));
-      }
-    }
+  private static Known known(ResultSet row) throws SQLException {
+    return new Known(fact(row), row.getLong("at_millis"));
   }
 
   private static StateRecord fact(ResultSet row) throws SQLException {

@@ -150,7 +150,7 @@ public final class LogWriter implements LogQueue, AutoCloseable {
 
   /** Takes the outcome of a decision. It is written after the decision. */
   public void add(String decisionId, DecisionSummary.Outcome outcome) {
-    add(Row.of(decisionId, outcome, clock.millis()));
+    add(Row.of(decisionId, outcome));
   }
 
   private void add(Row row) {

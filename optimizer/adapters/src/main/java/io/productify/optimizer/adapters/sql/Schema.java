@@ -37,7 +37,7 @@ final class Schema {
       }
       statement.execute(
           "create table if not exists decision_log_version (version integer primary key)");
-      int found = version(statement);
+      int found = version(connection);
       if (found > VERSION) {
         throw new SQLException(
             "its schema has version %d, made by a newer optimizer; this one supports up to %d"
@@ -61,10 +61,8 @@ final class Schema {
 
   /** A reader changes no schema, so it refuses a database that lacks a table or a column. */
   static void requireReadable(Connection connection) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      if (version(statement) < READABLE) {
-        throw new SQLException("its schema is out of date; start the optimizer on it once");
-      }
+    if (version(connection) < READABLE) {
+      throw new SQLException("its schema is out of date; start the optimizer on it once");
     }
   }
 
@@ -80,12 +78,8 @@ final class Schema {
     }
   }
 
-  private static int version(Statement statement) throws SQLException {
-    try (ResultSet result =
-        statement.executeQuery("select coalesce(max(version), 0) from decision_log_version")) {
-      result.next();
-      return result.getInt(1);
-    }
+  private static int version(Connection connection) throws SQLException {
+    return (int) Statements.number(connection, "select max(version) from decision_log_version");
   }
 
   private static List<String> statements(int version) throws SQLException {

@@ -5,34 +5,20 @@ import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ShadowPlan;
 import io.productify.optimizer.view.decisions.DecisionLog;
 import io.productify.optimizer.view.decisions.DecisionQuery;
-import io.productify.timeout.FixedTimeout;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Reads the decision log. Each read opens its own connection, because only people and the console
  * read.
  */
-public final class SqlDecisionLog implements DecisionLog {
-
-  private static final Duration TIMEOUT = FixedTimeout.ofSeconds(10);
-
-  private final Database database;
-
-  /** Opens no connection yet. */
-  public SqlDecisionLog(Database database) {
-    this.database = database;
-  }
+public record SqlDecisionLog(Database database) implements DecisionLog {
 
   @Override
   public DecisionQuery.Page find(DecisionQuery query) {
@@ -66,16 +52,15 @@ public final class SqlDecisionLog implements DecisionLog {
   private List<DecisionSummary> decisions(String selection, List<Object> values) {
     try (Connection connection = database.openForReading()) {
       Schema.requireReadable(connection);
-      Map<String, DecisionSummary> byId = new LinkedHashMap<>();
-      try (PreparedStatement statement =
-              prepared(connection, "select * from decisions" + selection, values);
-          ResultSet row = statement.executeQuery()) {
-        while (row.next()) {
-          byId.put(row.getString("id"), DecisionTable.read(row));
-        }
-      }
-      Map<String, List<ShadowPlan>> shadows = shadows(connection, byId);
-      return byId.values().stream()
+      List<DecisionSummary> found =
+          Statements.select(
+              connection,
+              "select * from decisions" + selection,
+              DecisionTable::read,
+              values.toArray());
+      Map<String, List<ShadowPlan>> shadows =
+          found.isEmpty() ? Map.of() : shadows(connection, found);
+      return found.stream()
           .map(d -> d.withShadows(shadows.getOrDefault(d.stamp().decisionId(), List.of())))
           .toList();
     } catch (SQLException e) {
@@ -84,37 +69,19 @@ public final class SqlDecisionLog implements DecisionLog {
   }
 
   private static Map<String, List<ShadowPlan>> shadows(
-      Connection connection, Map<String, DecisionSummary> byId) throws SQLException {
-    Map<String, List<ShadowPlan>> shadows = new HashMap<>();
-    if (byId.isEmpty()) {
-      return shadows;
-    }
-    String marks = String.join(", ", Collections.nCopies(byId.size(), "?"));
+      Connection connection, List<DecisionSummary> decisions) throws SQLException {
+    Map<String, ScalingTarget> targets =
+        decisions.stream()
+            .collect(Collectors.toMap(d -> d.stamp().decisionId(), DecisionSummary::target));
     String sql =
-        "select * from decision_shadows where decision_id in (" + marks + ") order by engine";
-    try (PreparedStatement statement = prepared(connection, sql, List.copyOf(byId.keySet()));
-        ResultSet row = statement.executeQuery()) {
-      while (row.next()) {
-        String id = row.getString("decision_id");
-        DecisionSummary decision = byId.get(id);
-        if (decision != null) {
-          ScalingTarget target = decision.target();
-          shadows
-              .computeIfAbsent(id, absent -> new ArrayList<>())
-              .add(DecisionTable.readShadow(row, target));
-        }
-      }
-    }
-    return shadows;
-  }
-
-  static PreparedStatement prepared(Connection connection, String sql, List<?> values)
-      throws SQLException {
-    PreparedStatement statement = connection.prepareStatement(sql);
-    statement.setQueryTimeout((int) TIMEOUT.toSeconds());
-    for (int i = 0; i < values.size(); i++) {
-      statement.setObject(i + 1, values.get(i));
-    }
-    return statement;
+        "select * from decision_shadows where decision_id in (%s) order by engine"
+            .formatted(Statements.marks(targets.size()));
+    List<ShadowPlan> shadows =
+        Statements.select(
+            connection,
+            sql,
+            row -> DecisionTable.readShadow(row, targets),
+            targets.keySet().toArray());
+    return shadows.stream().collect(Collectors.groupingBy(ShadowPlan::decisionId));
   }
 }

@@ -6,9 +6,7 @@ import io.productify.optimizer.state.StateRecord;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
 import java.nio.file.Files;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -103,7 +101,7 @@ final class Store implements AutoCloseable {
    */
   private void begin(Connection connection) throws SQLException {
     if (database.isSqlite()) {
-      execute(connection, "begin immediate");
+      Statements.update(connection, "begin immediate");
     } else {
       connection.setAutoCommit(false);
     }
@@ -111,15 +109,9 @@ final class Store implements AutoCloseable {
 
   private void commit(Connection connection) throws SQLException {
     if (database.isSqlite()) {
-      execute(connection, "commit");
+      Statements.update(connection, "commit");
     } else {
       connection.commit();
-    }
-  }
-
-  private static void execute(Connection connection, String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
     }
   }
 
@@ -147,9 +139,7 @@ final class Store implements AutoCloseable {
     try {
       conflicts.addAll(
           transaction(connection -> {
-            if (!rows.isEmpty()) {
-              DecisionTable.write(connection, rows);
-            }
+            DecisionTable.write(connection, rows);
             return LastKnownTable.write(connection, facts, writtenBy, clock.millis());
           }));
       return true;
@@ -176,9 +166,12 @@ final class Store implements AutoCloseable {
     if (!database.isSqlite() || StoreSize.logBytes(database) <= mostBytes) {
       return false;
     }
-    try (Statement statement = connection().createStatement();
-        ResultSet pages = statement.executeQuery("pragma wal_checkpoint(passive)")) {
-      return pages.next() && pages.getLong("checkpointed") < pages.getLong("log");
+    try {
+      return Statements.select(
+              connection(),
+              "pragma wal_checkpoint(passive)",
+              pages -> pages.getLong("checkpointed") < pages.getLong("log"))
+          .contains(true);
     } catch (SQLException e) {
       close();
       throw database.unavailable(e);

@@ -5,9 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -42,22 +40,21 @@ public record StoreSize(long bytes, long logBytes, long limitBytes) {
   static StoreSize of(Connection connection, Database database, OptionalInt megabytes)
       throws SQLException {
     long configured = megabytes.isPresent() ? MEGABYTE * megabytes.getAsInt() : Long.MAX_VALUE;
-    try (Statement statement = connection.createStatement()) {
-      if (!database.isSqlite()) {
-        return new StoreSize(postgresqlBytes(statement, configured), 0, configured);
-      }
-      long page = number(statement, "pragma page_size");
-      long file = page * number(statement, "pragma page_count");
-      long log = logBytes(database);
-      long room =
-          Math.min(
-              file + log + freeBytes(database.file()),
-              page * number(statement, "pragma max_page_count"));
-      return new StoreSize(
-          file - page * number(statement, "pragma freelist_count"),
-          log,
-          Math.min(configured, (long) (SHARE_OF_THE_ROOM * room)));
+
+    if (!database.isSqlite()) {
+      return new StoreSize(postgresqlBytes(connection, configured), 0, configured);
     }
+    long page = Statements.number(connection, "pragma page_size");
+    long file = page * Statements.number(connection, "pragma page_count");
+    long log = logBytes(database);
+    long room =
+        Math.min(
+            file + log + freeBytes(database.file()),
+            page * Statements.number(connection, "pragma max_page_count"));
+    return new StoreSize(
+        file - page * Statements.number(connection, "pragma freelist_count"),
+        log,
+        Math.min(configured, (long) (SHARE_OF_THE_ROOM * room)));
   }
 
   static long logBytes(Database database) {
@@ -82,21 +79,22 @@ public record StoreSize(long bytes, long logBytes, long limitBytes) {
    * estimated from the number of rows in a sample and the mean size of the newest. The count in its
    * statistics would not show a deletion for a minute or more.
    */
-  private static long postgresqlBytes(Statement statement, long limit) throws SQLException {
+  private static long postgresqlBytes(Connection connection, long limit) throws SQLException {
     long files = 0;
     for (String table : TABLES) {
-      files += number(statement, "select pg_total_relation_size('%s')".formatted(table));
+      files +=
+          Statements.number(connection, "select pg_total_relation_size('%s')".formatted(table));
     }
     if (files <= limit) {
       return files;
     }
     long rows = 0;
     for (String table : TABLES) {
-      long bytes = number(statement, "select pg_relation_size('%s')".formatted(table));
+      long bytes = Statements.number(connection, "select pg_relation_size('%s')".formatted(table));
       double share = Math.min(1, (double) SAMPLED_BYTES / Math.max(1, bytes));
       rows +=
-          number(
-              statement,
+          Statements.number(
+              connection,
               """
               select ((select count(*) from %1$s tablesample system (100 * %3$s) repeatable (0)) / %3$s
                 * (%2$d + coalesce(avg(pg_column_size(newest.*)), 0)))::bigint
@@ -105,12 +103,5 @@ public record StoreSize(long bytes, long logBytes, long limitBytes) {
                   .formatted(table, INDEX_BYTES, share));
     }
     return Math.min(files, rows);
-  }
-
-  private static long number(Statement statement, String query) throws SQLException {
-    try (ResultSet row = statement.executeQuery(query)) {
-      row.next();
-      return row.getLong(1);
-    }
   }
 }

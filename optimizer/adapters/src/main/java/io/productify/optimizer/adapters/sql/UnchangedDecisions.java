@@ -2,14 +2,13 @@ package io.productify.optimizer.adapters.sql;
 
 import io.productify.optimizer.load.BoundedMap;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,22 +61,26 @@ final class UnchangedDecisions {
       // The clock was set back.
       beginAnew();
     }
-    List<String> unchanged = new ArrayList<>();
-    int read = 0;
-    try (PreparedStatement next =
-            SqlDecisionLog.prepared(
-                connection, NEXT, List.of(afterMillis, beforeMillis, afterMillis, afterId, rows));
-        ResultSet row = next.executeQuery()) {
-      for (; row.next(); read++) {
-        afterMillis = row.getLong("at_millis");
-        afterId = row.getString("id");
-        if (isUnchanged(row)) {
-          unchanged.add(afterId);
-        }
-      }
-    }
+    List<Optional<String>> read =
+        Statements.select(
+            connection,
+            NEXT,
+            this::passOver,
+            afterMillis,
+            beforeMillis,
+            afterMillis,
+            afterId,
+            rows);
+    List<String> unchanged = read.stream().flatMap(Optional::stream).toList();
     DecisionTable.delete(connection, unchanged);
-    return new Step(read, unchanged.size());
+    return new Step(read.size(), unchanged.size());
+  }
+
+  /** Moves the pass on to a row, and returns its id if it is unchanged. */
+  private Optional<String> passOver(ResultSet row) throws SQLException {
+    afterMillis = row.getLong("at_millis");
+    afterId = row.getString("id");
+    return isUnchanged(row) ? Optional.of(afterId) : Optional.empty();
   }
 
   /** A count that arrives at the planned one is no change; one that someone else has set is. */

@@ -2,10 +2,8 @@ package io.productify.optimizer.adapters.sql;
 
 import io.productify.optimizer.view.decisions.LogUnavailableException;
 import java.time.Duration;
-import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,7 +23,7 @@ public final class WriterStatus {
 
   private final int queue;
   private final AtomicLong written = new AtomicLong();
-  private final Map<Drop, AtomicLong> dropped = new EnumMap<>(Drop.class);
+  private final Map<Drop, Long> dropped = new ConcurrentHashMap<>();
   private final Map<Eviction, Long> evicted = new ConcurrentHashMap<>();
   private volatile Optional<StoreSize> size = Optional.empty();
   private volatile boolean up;
@@ -76,9 +74,6 @@ public final class WriterStatus {
    */
   WriterStatus(int queue) {
     this.queue = queue;
-    for (Drop reason : Drop.values()) {
-      dropped.put(reason, new AtomicLong());
-    }
   }
 
   /** Returns the number of rows that were written. */
@@ -88,11 +83,7 @@ public final class WriterStatus {
 
   /** Returns the number of rows that were lost for a reason. */
   public long dropped(Drop reason) {
-    return counter(reason).get();
-  }
-
-  private AtomicLong counter(Drop reason) {
-    return Objects.requireNonNull(dropped.get(reason), "each reason has a counter");
+    return dropped.getOrDefault(reason, 0L);
   }
 
   /** Returns the number of rows of a kind that were deleted for room. */
@@ -134,7 +125,7 @@ public final class WriterStatus {
   }
 
   void drop(Drop reason, int rows) {
-    if (rows > 0 && counter(reason).getAndAdd(rows) == 0) {
+    if (rows > 0 && dropped.merge(reason, (long) rows, Long::sum) == rows) {
       LOG.warnf(
           "decision log: %d rows are lost, since %s; further ones are counted and not logged",
           rows, reason.description);

@@ -135,7 +135,7 @@ abstract class RetentionContract {
             Decisions.planned(HOUR + 9, 5));
     write(decisions.size(), decisions::get);
     store.write(
-        List.of(Row.of(Decisions.id(9), new DecisionSummary.Outcome(3, 5, 4, "no room"), 0)),
+        List.of(Row.of(Decisions.id(9), new DecisionSummary.Outcome(3, 5, 4, "no room"))),
         List.of());
 
     for (int pass = 0; pass < 2; pass++) {
