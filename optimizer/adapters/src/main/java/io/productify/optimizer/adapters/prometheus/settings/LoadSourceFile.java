@@ -1,12 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.settings;
 
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.each;
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.fields;
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.flag;
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.labels;
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.list;
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.map;
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.text;
+import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.require;
 import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.within;
 
 import io.productify.optimizer.adapters.prometheus.promql.NomadSeries;
@@ -99,7 +93,6 @@ public final class LoadSourceFile {
           "scope_labels",
           "namespace_label",
           "blind_spots");
-  private static final Map<String, Integer> UNITS = Map.of("seconds", 1, "milliseconds", 1000);
 
   /** The sources that every optimizer knows. */
   public static final List<LoadSource> SHIPPED = read(YamlFields.shipped("/load-sources.yml"));
@@ -129,211 +122,182 @@ public final class LoadSourceFile {
   }
 
   private static LoadSource source(String name, @Nullable Object given) {
-    Map<?, ?> fields = fields(given, SOURCE_KEYS);
-    boolean perReplica = flag(fields, "per_replica");
+    YamlFields fields = YamlFields.of(given, SOURCE_KEYS);
+    boolean perReplica = fields.flag("per_replica");
     return new LoadSource(
         name,
         perReplica,
-        Set.copyOf(each(fields, "sees", Sight::parse)),
-        list(fields.get("conventions")).stream()
+        Set.copyOf(fields.each("sees", Sight::parse)),
+        fields.list("conventions").stream()
             .map(each ->
-                Stream.of("backlog", "done", "offset").anyMatch(map(each)::containsKey)
-                    ? queue(fields(each, QUEUE_KEYS), perReplica)
-                    : convention(fields(each, CONVENTION_KEYS), perReplica))
+                Stream.of("backlog", "done", "offset").anyMatch(YamlFields.map(each)::containsKey)
+                    ? queue(YamlFields.of(each, QUEUE_KEYS), perReplica)
+                    : convention(YamlFields.of(each, CONVENTION_KEYS), perReplica))
             .toList());
   }
 
-  private static Convention queue(Map<?, ?> fields, boolean perReplica) {
-    List<LabelMatcher> always =
-        within("matchers", () -> LabelMatcher.parseAll(text(fields.get("matchers"))));
-    Function<String, Selector> selector = text -> Selector.parse(text).where(always);
-    Function<String, Selector> one =
-        key -> within(key, () -> selector.apply(text(fields.get(key))));
-    Function<String, Optional<Selector>> optional =
-        key -> Optional.of(key).filter(fields::containsKey).map(one);
-    Object rebalance = Objects.requireNonNullElse(fields.get("rebalance_seconds"), 0);
-    if (!(rebalance instanceof Integer seconds)) {
-      throw new IllegalArgumentException(
-          "rebalance_seconds must be a whole number, was " + rebalance);
-    }
-    QueueSeries series =
+  /** Returns the reader of the series of a convention, which all have its matchers. */
+  private static Function<String, Selector> seriesOf(YamlFields fields) {
+    List<LabelMatcher> always = fields.one("matchers", LabelMatcher::parseAll);
+    return text -> Selector.parse(text).where(always);
+  }
+
+  private static Convention queue(YamlFields fields, boolean perReplica) {
+    Function<String, Selector> series = seriesOf(fields);
+    Object rebalance = Objects.requireNonNullElse(fields.values().get("rebalance_seconds"), 0);
+    require(
+        rebalance instanceof Integer, "rebalance_seconds must be a whole number, was " + rebalance);
+    QueueSeries queue =
         new QueueSeries(
-            Stream.of("done", "offset")
-                .flatMap(key -> each(fields, key, selector).stream())
-                .toList(),
-            fields.containsKey("offset"),
-            one.apply("backlog"),
+            Stream.of("done", "offset").flatMap(key -> fields.each(key, series).stream()).toList(),
+            fields.has("offset"),
+            fields.one("backlog", series),
             new QueueSeries.InProgress(
-                optional.apply("unacknowledged"),
-                optional.apply("started"),
-                optional.apply("active"),
-                labels(fields, "worker_labels"),
-                optional.apply("held")),
+                fields.optional("unacknowledged", series),
+                fields.optional("started", series),
+                fields.optional("active", series),
+                fields.labels("worker_labels"),
+                fields.optional("held", series)),
             new QueueSeries.Partitioning(
-                labels(fields, "partition_labels"), seconds, optional.apply("consumers")),
-            optional.apply("arrivals"),
+                fields.labels("partition_labels"),
+                (Integer) rebalance,
+                fields.optional("consumers", series)),
+            fields.optional("arrivals", series),
             misfiling(fields),
-            flag(fields, "outlives_workers"),
-            flag(fields, "drops"),
-            optional.apply("stream"),
-            fields.containsKey("setup") ? text(fields.get("setup")) : "export that series");
+            fields.flag("outlives_workers"),
+            fields.flag("drops"),
+            fields.optional("stream", series),
+            fields.optional("setup", Function.identity()).orElse("export that series"));
     return new Convention(
         naming(fields, perReplica),
-        series.done().get(0),
-        Endings.UNKNOWN.with(each(fields, "blind_spots", Function.identity())),
+        queue.done().get(0),
+        Endings.UNKNOWN.with(fields.each("blind_spots", Function.identity())),
         Optional.empty(),
         Optional.empty(),
         List.of(),
-        Optional.of(series),
+        Optional.of(queue),
         Optional.empty());
   }
 
-  private static Optional<QueueSeries.Misfiling> misfiling(Map<?, ?> fields) {
-    List<String> kind = labels(fields, "kind_label");
-    if (kind.size() != (fields.containsKey("default_queue") ? 1 : 0)) {
-      throw new IllegalArgumentException("default_queue and one kind_label need each other");
-    }
-    return kind.stream()
-        .findAny()
-        .map(label -> new QueueSeries.Misfiling(text(fields.get("default_queue")), label));
+  private static Optional<QueueSeries.Misfiling> misfiling(YamlFields fields) {
+    List<String> kind = fields.labels("kind_label");
+    require(
+        kind.size() == (fields.has("default_queue") ? 1 : 0),
+        "default_queue and one kind_label need each other");
+    return fields.optional("default_queue", queue -> new QueueSeries.Misfiling(queue, kind.get(0)));
   }
 
-  private static Convention convention(Map<?, ?> fields, boolean perReplica) {
-    List<LabelMatcher> always =
-        within("matchers", () -> LabelMatcher.parseAll(text(fields.get("matchers"))));
-    Selector requests =
-        within("requests", () -> Selector.parse(text(fields.get("requests")))).where(always);
+  private static Convention convention(YamlFields fields, boolean perReplica) {
+    Function<String, Selector> series = seriesOf(fields);
+    Selector requests = fields.one("requests", series);
+    // Matchers without a metric select from the counter of requests.
+    Function<String, Selector> ending =
+        text ->
+            text.startsWith("{") ? requests.where(LabelMatcher.parseAll(text)) : series.apply(text);
     return new Convention(
         naming(fields, perReplica),
         requests,
-        endings(fields, text -> selector(text, requests, always)),
-        responseTime(fields, always),
-        Optional.ofNullable(fields.get("ready"))
-            .map(gauge -> within("ready", () -> Selector.parse(text(gauge)).where(always))),
-        each(fields, "pool_size", Selector::parse),
+        endings(fields, ending),
+        responseTime(fields, series),
+        fields.optional("ready", series),
+        fields.each("pool_size", Selector::parse),
         Optional.empty(),
-        Optional.ofNullable(fields.get("model"))
-            .map(given ->
-                within(
-                    "model",
-                    () -> {
-                      if (!perReplica
-                          || !fields.containsKey("histogram")
-                          || !fields.containsKey("errors")) {
-                        throw new IllegalArgumentException(
-                            "it needs per_replica, errors, and the histogram of first tokens");
-                      }
-                      return model(fields(given, MODEL_KEYS), always);
-                    })));
+        Optional.ofNullable(fields.values().get("model"))
+            .map(given -> within("model", () -> model(given, fields, perReplica))));
   }
 
-  private static ModelSeries model(Map<?, ?> fields, List<LabelMatcher> always) {
-    Function<String, Selector> one =
-        key -> within(key, () -> Selector.parse(text(fields.get(key))).where(always));
-    if (!(fields.get("first_token_seconds") instanceof Number seconds)) {
+  private static ModelSeries model(Object given, YamlFields convention, boolean perReplica) {
+    require(
+        perReplica && convention.has("histogram") && convention.has("errors"),
+        "it needs per_replica, errors, and the histogram of first tokens");
+    YamlFields fields = YamlFields.of(given, MODEL_KEYS);
+    Function<String, Selector> series = seriesOf(convention);
+    Object limit = fields.values().get("first_token_seconds");
+    if (!(limit instanceof Number seconds)) {
       throw new IllegalArgumentException(
-          "first_token_seconds must be a number above 0, was " + fields.get("first_token_seconds"));
+          "first_token_seconds must be a number above 0, was " + limit);
     }
     return new ModelSeries(
-        one.apply("prompt_tokens"),
-        Optional.of("cached_tokens").filter(fields::containsKey).map(one),
-        one.apply("generated_tokens"),
-        one.apply("token_time"),
-        one.apply("waiting"),
-        one.apply("running"),
-        Optional.of("cache").filter(fields::containsKey).map(one),
-        Optional.of("rejected").filter(fields::containsKey).map(one),
+        fields.one("prompt_tokens", series),
+        fields.optional("cached_tokens", series),
+        fields.one("generated_tokens", series),
+        fields.one("token_time", series),
+        fields.one("waiting", series),
+        fields.one("running", series),
+        fields.optional("cache", series),
+        fields.optional("rejected", series),
         seconds.doubleValue());
   }
 
-  private static Naming naming(Map<?, ?> fields, boolean perReplica) {
-    List<String> namespace = labels(fields, "namespace_label");
-    if (namespace.size() > 1) {
-      throw new IllegalArgumentException("namespace_label must be one label, was " + namespace);
-    }
+  private static Naming naming(YamlFields fields, boolean perReplica) {
+    List<String> namespace = fields.labels("namespace_label");
+    require(namespace.size() <= 1, "namespace_label must be one label, was " + namespace);
     String pattern =
-        fields.containsKey("name_pattern") ? text(fields.get("name_pattern")) : Naming.NAME;
-    if (within("name_pattern", () -> Pattern.compile(pattern))
-            .pattern()
-            .split(Naming.NAME, -1)
-            .length
-        != 2) {
-      throw new IllegalArgumentException("name_pattern must hold NAME once, was " + pattern);
-    }
+        fields.optional("name_pattern", Pattern::compile).map(Pattern::pattern).orElse(Naming.NAME);
+    require(
+        pattern.split(Naming.NAME, -1).length == 2,
+        "name_pattern must hold NAME once, was " + pattern);
     return new Naming(
-        Naming.withExported(labels(fields, "name_labels")),
+        Naming.withExported(fields.labels("name_labels")),
         pattern,
-        Naming.withExported(labels(fields, "scope_labels")),
+        Naming.withExported(fields.labels("scope_labels")),
         // The label namespace of a proxy is its own.
         namespace.stream()
             .findAny()
             .or(() -> Optional.of(NomadSeries.NAMESPACE).filter(any -> perReplica)));
   }
 
-  private static Endings endings(Map<?, ?> fields, Function<String, Selector> selector) {
-    if (!fields.containsKey("arrivals")
-        && (fields.containsKey("retries") || fields.containsKey("in_progress"))) {
-      throw new IllegalArgumentException("retries and in_progress need arrivals");
-    }
+  private static Endings endings(YamlFields fields, Function<String, Selector> series) {
+    require(
+        fields.has("arrivals") || !(fields.has("retries") || fields.has("in_progress")),
+        "retries and in_progress need arrivals");
     return new Endings(
-        each(fields, "errors", selector),
-        each(fields, "refused", LoadSourceFile::status),
-        each(fields, "abandoned", selector),
-        each(fields, "without_work", LoadSourceFile::status),
-        each(fields, "served_elsewhere", LoadSourceFile::status),
+        fields.each("errors", series),
+        fields.each("refused", LoadSourceFile::status),
+        fields.each("abandoned", series),
+        fields.each("without_work", LoadSourceFile::status),
+        fields.each("served_elsewhere", LoadSourceFile::status),
         new Endings.Arrivals(
-            each(fields, "arrivals", selector),
-            each(fields, "retries", selector),
-            each(fields, "in_progress", selector)),
+            fields.each("arrivals", series),
+            fields.each("retries", series),
+            fields.each("in_progress", series)),
         within(
             "failed_at_callers",
             () ->
-                list(fields.get("failed_at_callers")).stream()
-                    .map(caller -> convention(fields(caller, CALLER_KEYS), false))
+                fields.list("failed_at_callers").stream()
+                    .map(caller -> convention(YamlFields.of(caller, CALLER_KEYS), false))
                     .toList()),
-        each(fields, "blind_spots", Function.identity()));
+        fields.each("blind_spots", Function.identity()));
   }
 
   /** A selector can leave out the series of one matcher, but not those of two together. */
   private static LabelMatcher status(String text) {
     List<LabelMatcher> matchers = text.startsWith("{") ? LabelMatcher.parseAll(text) : List.of();
-    if (matchers.size() != 1) {
-      throw new IllegalArgumentException(
-          "each entry must be one matcher in braces, such as '{code=\"429\"}', was " + text);
-    }
+    require(
+        matchers.size() == 1,
+        "each entry must be one matcher in braces, such as '{code=\"429\"}', was " + text);
     return matchers.get(0);
   }
 
-  /** Matchers without a metric select from the counter of requests. */
-  private static Selector selector(String text, Selector requests, List<LabelMatcher> always) {
-    return text.startsWith("{")
-        ? requests.where(LabelMatcher.parseAll(text))
-        : Selector.parse(text).where(always);
-  }
-
-  private static Optional<ResponseTime> responseTime(Map<?, ?> fields, List<LabelMatcher> always) {
-    boolean histogram = fields.containsKey("histogram");
-    if (histogram == fields.containsKey("gauge")) {
-      if (histogram || fields.containsKey("unit")) {
-        throw new IllegalArgumentException("a response time is either a histogram or a gauge");
-      }
+  private static Optional<ResponseTime> responseTime(
+      YamlFields fields, Function<String, Selector> series) {
+    if (Stream.of("histogram", "gauge", "unit").noneMatch(fields::has)) {
       return Optional.empty();
     }
-    String unit = fields.containsKey("unit") ? text(fields.get("unit")) : "seconds";
-    Integer perSecond = UNITS.get(unit);
-    if (perSecond == null) {
-      throw new IllegalArgumentException("unit must be seconds or milliseconds, was " + unit);
-    }
-    String key = histogram ? "histogram" : "gauge";
-    List<Selector> all = each(fields, key, text -> Selector.parse(text).where(always));
-    if (all.isEmpty() || (histogram && all.size() > 1)) {
-      throw new IllegalArgumentException("a response time is one histogram, or at least one gauge");
-    }
-    Selector series = all.get(0);
-    if (histogram && series.metric().matches(".*_(bucket|sum|count)")) {
-      throw new IllegalArgumentException(
-          "histogram must be named without _bucket, _sum or _count, was " + series.metric());
-    }
-    return Optional.of(new ResponseTime(all, histogram, perSecond));
+    boolean histogram = fields.has("histogram");
+    require(histogram != fields.has("gauge"), "a response time is either a histogram or a gauge");
+    String unit = fields.optional("unit", Function.identity()).orElse("seconds");
+    require(
+        unit.equals("seconds") || unit.equals("milliseconds"),
+        "unit must be seconds or milliseconds, was " + unit);
+    List<Selector> all = fields.each(histogram ? "histogram" : "gauge", series);
+    require(
+        histogram ? all.size() == 1 : !all.isEmpty(),
+        "a response time is one histogram, or at least one gauge");
+    String metric = all.get(0).metric();
+    require(
+        !histogram || !metric.matches(".*_(bucket|sum|count)"),
+        "histogram must be named without _bucket, _sum or _count, was " + metric);
+    return Optional.of(new ResponseTime(all, histogram, unit.equals("seconds") ? 1 : 1000));
   }
 }

@@ -1,10 +1,6 @@
 package io.productify.optimizer.adapters.prometheus.settings;
 
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.each;
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.fields;
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.flag;
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.labels;
-import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.text;
+import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.require;
 import static io.productify.optimizer.adapters.prometheus.settings.YamlFields.within;
 
 import io.productify.optimizer.adapters.prometheus.settings.ResourceSeries.Limit;
@@ -14,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,31 +52,28 @@ public final class ResourceFile {
 
   private static Stream<ResourceSeries> entry(String id, @Nullable Object given) {
     if (!Boolean.FALSE.equals(given)) {
-      return Stream.of(resource(id, fields(given, KEYS)));
+      return Stream.of(resource(id, YamlFields.of(given, KEYS)));
     }
     List<String> shipped = SHIPPED.stream().map(ResourceSeries::id).toList();
-    if (!shipped.contains(id)) {
-      throw new IllegalArgumentException(
-          "false turns off a shipped resource, and those are " + String.join(", ", shipped));
-    }
+    require(
+        shipped.contains(id),
+        "false turns off a shipped resource, and those are " + String.join(", ", shipped));
     return Stream.empty();
   }
 
-  private static ResourceSeries resource(String id, Map<?, ?> fields) {
+  private static ResourceSeries resource(String id, YamlFields fields) {
     List<Measure> measures =
-        Stream.of(Measure.values()).filter(measure -> fields.containsKey(measure.key())).toList();
-    if (measures.size() != 1) {
-      throw new IllegalArgumentException("it must have exactly one of busy, busy_seconds and idle");
-    }
+        Stream.of(Measure.values()).filter(measure -> fields.has(measure.key())).toList();
+    require(measures.size() == 1, "it must have exactly one of busy, busy_seconds and idle");
     return new ResourceSeries(
         id,
-        within("name", () -> text(fields.get("name"))),
+        fields.one("name", Function.identity()),
         measures.get(0),
-        each(fields, measures.get(0).key(), Selector::parse),
-        fields.get("limit") instanceof Number slots
+        fields.each(measures.get(0).key(), Selector::parse),
+        fields.values().get("limit") instanceof Number slots
             ? within("limit", () -> new Limit(List.of(), OptionalDouble.of(slots.doubleValue())))
-            : new Limit(each(fields, "limit", Selector::parse), OptionalDouble.empty()),
-        labels(fields, "pool_labels"),
-        flag(fields, "holds_requests"));
+            : new Limit(fields.each("limit", Selector::parse), OptionalDouble.empty()),
+        fields.labels("pool_labels"),
+        fields.flag("holds_requests"));
   }
 }

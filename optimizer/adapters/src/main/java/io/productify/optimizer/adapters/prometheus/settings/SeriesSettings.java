@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -94,15 +93,13 @@ public record SeriesSettings(
    */
   public LabelMatcher named(String label, String names) {
     Set<String> values = new LinkedHashSet<>();
-    for (String name :
-        Pattern.compile(",")
-            .splitAsStream(names)
-            .map(String::strip)
-            .filter(one -> !one.isEmpty())
-            .toList()) {
-      values.add(name);
-      values.add(name.replaceFirst("@swarm$", "@docker"));
-      values.addAll(appAliases.getOrDefault(name, List.of()));
+    for (String part : names.split(",", -1)) {
+      String name = part.strip();
+      if (!name.isEmpty()) {
+        values.add(name);
+        values.add(name.replaceFirst("@swarm$", "@docker"));
+        values.addAll(appAliases.getOrDefault(name, List.of()));
+      }
     }
     // An empty expression would match every series without the label.
     if (values.isEmpty()) {

@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -18,12 +20,20 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /**
- * Reads the values of parsed YAML. A mistake is an {@code IllegalArgumentException} that names its
- * place.
+ * The keys and values of a map in parsed YAML. A mistake is an {@code IllegalArgumentException}
+ * that names its place.
  */
-final class YamlFields {
+record YamlFields(Map<?, ?> values) {
 
-  private YamlFields() {}
+  /** Returns the fields of a map that has only known keys. */
+  static YamlFields of(@Nullable Object given, List<String> known) {
+    for (Object key : map(given).keySet()) {
+      require(
+          known.contains(String.valueOf(key)),
+          "there is no key %s; there are %s".formatted(key, String.join(", ", known)));
+    }
+    return new YamlFields(map(given));
+  }
 
   /** Returns the entries of a file on the class path. */
   static Map<?, ?> shipped(String name) {
@@ -55,30 +65,49 @@ final class YamlFields {
     }
   }
 
-  static <T> List<T> each(Map<?, ?> fields, String key, Function<String, T> reading) {
-    return within(
-        key, () -> list(fields.get(key)).stream().map(YamlFields::text).map(reading).toList());
+  boolean has(String key) {
+    return values.containsKey(key);
   }
 
-  static List<String> labels(Map<?, ?> fields, String key) {
-    return within(
+  /** Reads a text; that of a missing key is empty. */
+  <T> T one(String key, Function<String, T> reading) {
+    return within(key, () -> reading.apply(text(values.get(key))));
+  }
+
+  <T> Optional<T> optional(String key, Function<String, T> reading) {
+    return values.get(key) == null ? Optional.empty() : Optional.of(one(key, reading));
+  }
+
+  <T> List<T> each(String key, Function<String, T> reading) {
+    return within(key, () -> list(key).stream().map(YamlFields::text).map(reading).toList());
+  }
+
+  List<String> labels(String key) {
+    return each(
         key,
-        () -> {
-          List<String> labels = list(fields.get(key)).stream().map(YamlFields::text).toList();
-          labels.forEach(LabelMatcher::requireLabel);
-          return labels;
+        label -> {
+          LabelMatcher.requireLabel(label);
+          return label;
         });
   }
 
-  static Map<?, ?> fields(@Nullable Object given, List<String> known) {
-    Map<?, ?> fields = map(given);
-    for (Object key : fields.keySet()) {
-      if (!known.contains(String.valueOf(key))) {
-        throw new IllegalArgumentException(
-            "there is no key %s; there are %s".formatted(key, String.join(", ", known)));
-      }
+  boolean flag(String key) {
+    Object given = values.get(key);
+    require(
+        given == null || given instanceof Boolean, key + " must be true or false, was " + given);
+    return Boolean.TRUE.equals(given);
+  }
+
+  /** A single value is a list of one. */
+  List<?> list(String key) {
+    Object given = values.get(key);
+    return given instanceof List<?> list ? list : Stream.ofNullable(given).toList();
+  }
+
+  static void require(boolean valid, String mistake) {
+    if (!valid) {
+      throw new IllegalArgumentException(mistake);
     }
-    return fields;
   }
 
   static Map<?, ?> map(@Nullable Object given) {
@@ -88,18 +117,10 @@ final class YamlFields {
     throw new IllegalArgumentException("expected keys with values, found " + given);
   }
 
-  /** A single value is a list of one. */
-  static List<?> list(@Nullable Object given) {
-    if (given instanceof List<?> list) {
-      return list;
-    }
-    return given == null ? List.of() : List.of(given);
-  }
-
-  static String text(@Nullable Object given) {
-    if (given instanceof Map || given instanceof List) {
-      throw new IllegalArgumentException("must be a text: put it in single quotes");
-    }
+  private static String text(@Nullable Object given) {
+    require(
+        !(given instanceof Map || given instanceof List),
+        "must be a text: put it in single quotes");
     return given == null ? "" : given.toString().strip();
   }
 
@@ -109,13 +130,5 @@ final class YamlFields {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(place + ": " + e.getMessage(), e);
     }
-  }
-
-  static boolean flag(Map<?, ?> fields, String key) {
-    Object given = fields.get(key);
-    if (given != null && !(given instanceof Boolean)) {
-      throw new IllegalArgumentException(key + " must be true or false, was " + given);
-    }
-    return Boolean.TRUE.equals(given);
   }
 }
