@@ -5,8 +5,6 @@ import com.google.ortools.linearsolver.MPModelProto;
 import com.google.ortools.linearsolver.MPSolutionResponse;
 import com.google.ortools.linearsolver.MPVariableProto;
 import com.google.ortools.linearsolver.PartialVariableAssignment;
-import java.util.ArrayList;
-import java.util.List;
 
 /**
  * Builder for a linear program that is to be minimised. The result is one message to the solver, so
@@ -14,31 +12,23 @@ import java.util.List;
  */
 final class Program {
 
-  private final List<Variable> variables = new ArrayList<>();
-  private final List<Row> rows = new ArrayList<>();
-  private double fixedPrice;
+  private final MPModelProto.Builder model = MPModelProto.newBuilder();
+  private final PartialVariableAssignment.Builder start = PartialVariableAssignment.newBuilder();
 
   /** A variable with its bounds, its price, and its value in the starting plan if there is one. */
-  static final class Variable {
-    private final int index;
-    private final MPVariableProto.Builder message;
-    private double price;
-    private double start;
-
-    private Variable(int index, MPVariableProto.Builder message) {
-      this.index = index;
-      this.message = message;
-    }
+  final class Variable {
+    private final int index = model.getVariableCount();
+    private final MPVariableProto.Builder message = model.addVariableBuilder();
 
     /** Adds to the price of one unit. */
     Variable price(double perUnit) {
-      price += perUnit;
+      message.setObjectiveCoefficient(message.getObjectiveCoefficient() + perUnit);
       return this;
     }
 
     /** Sets the value in the starting plan. */
     void start(double value) {
-      start = value;
+      start.setVarValue(index, value);
     }
 
     double lowest() {
@@ -56,12 +46,7 @@ final class Program {
   }
 
   /** A constraint: a weighted sum of variables between two bounds. */
-  static final class Row {
-    private final MPConstraintProto.Builder message;
-
-    private Row(MPConstraintProto.Builder message) {
-      this.message = message;
-    }
+  record Row(MPConstraintProto.Builder message) {
 
     /** Adds a variable. */
     Row plus(double coefficient, Variable variable) {
@@ -79,17 +64,15 @@ final class Program {
 
   /** Adds a variable for any numbers. */
   Variable real(double lowest, double highest) {
-    Variable variable =
-        new Variable(
-            variables.size(),
-            MPVariableProto.newBuilder().setLowerBound(lowest).setUpperBound(highest));
-    variables.add(variable);
+    Variable variable = new Variable();
+    variable.message.setLowerBound(lowest).setUpperBound(highest);
+    start.addVarIndex(variable.index).addVarValue(0);
     return variable;
   }
 
   /** Adds a constant to the objective. */
   void fixedPrice(double price) {
-    fixedPrice += price;
+    model.setObjectiveOffset(model.getObjectiveOffset() + price);
   }
 
   /** Adds a row that must equal a number. */
@@ -108,9 +91,7 @@ final class Program {
   }
 
   private Row row(double lowest, double highest) {
-    Row row = new Row(MPConstraintProto.newBuilder().setLowerBound(lowest).setUpperBound(highest));
-    rows.add(row);
-    return row;
+    return new Row(model.addConstraintBuilder().setLowerBound(lowest).setUpperBound(highest));
   }
 
   /**
@@ -119,16 +100,6 @@ final class Program {
    * @param withStart whether to send the starting values; a solver needs all of them or none
    */
   MPModelProto message(boolean withStart) {
-    MPModelProto.Builder model = MPModelProto.newBuilder().setObjectiveOffset(fixedPrice);
-    PartialVariableAssignment.Builder start = PartialVariableAssignment.newBuilder();
-    for (Variable variable : variables) {
-      model.addVariable(variable.message.setObjectiveCoefficient(variable.price));
-      start.addVarIndex(variable.index).addVarValue(variable.start);
-    }
-    rows.forEach(row -> model.addConstraint(row.message));
-    if (withStart) {
-      model.setSolutionHint(start);
-    }
-    return model.build();
+    return (withStart ? model.setSolutionHint(start) : model).build();
   }
 }

@@ -1,7 +1,6 @@
 package io.productify.optimizer.adapters.milp;
 
 import io.productify.optimizer.plan.engine.Engine;
-import io.productify.optimizer.plan.engine.NoPlanException;
 import io.productify.optimizer.plan.engine.PlainPlan;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.engine.PlanProblem;
@@ -29,10 +28,9 @@ record Start(Plan plan, double[] queueServed, String manner) {
   private static Optional<Start> exactly(PlanProblem problem, Engine engine) {
     try {
       return Optional.of(of(problem, engine.plan(problem), "exactly"));
-    } catch (NoPlanException e) {
-      return Optional.empty();
+
     } catch (RuntimeException | StackOverflowError | LinkageError | AssertionError e) {
-      // A bug in the other engine must not stop this one.
+      // It has found no plan, or has a bug, which must not stop this engine.
       return Optional.empty();
     }
   }
