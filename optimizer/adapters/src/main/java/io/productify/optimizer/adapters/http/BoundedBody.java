@@ -1,6 +1,5 @@
 package io.productify.optimizer.adapters.http;
 
-import io.productify.optimizer.adapters.time.SystemScheduler;
 import io.productify.optimizer.time.Scheduler;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -8,7 +7,6 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClosedException;
-import io.vertx.ext.web.client.HttpRequest;
 import io.vertx.ext.web.client.HttpResponse;
 import io.vertx.ext.web.codec.BodyCodec;
 import io.vertx.ext.web.codec.spi.BodyStream;
@@ -68,20 +66,11 @@ public final class BoundedBody implements BodyCodec<Buffer>, BodyStream<Buffer> 
   /**
    * Sends a request and reads its answer.
    *
+   * @param sending sends a request whose answer the given codec reads
    * @param limit time limit up to the last byte of the answer
    * @param reader converts the answer while its memory is still reserved
    * @return fails with {@link TooLargeException}, {@link TimeoutException}, an exception of the
    *     reader, or a connection error of the client
-   */
-  public static <T> Future<T> read(
-      HttpRequest<?> request, Duration limit, Function<HttpResponse<Buffer>, T> reader) {
-    return read(body -> request.as(body).send(), limit, SystemScheduler.DEFAULT, reader);
-  }
-
-  /**
-   * Reads like the other method.
-   *
-   * @param sending sends a request whose answer the given codec reads
    */
   public static <T> Future<T> read(
       Function<BodyCodec<Buffer>, Future<HttpResponse<Buffer>>> sending,

@@ -36,38 +36,43 @@ public record Connection(
     return new Connection(caFile, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
-  /** Tells whether an address has a host, and no user. */
-  public static boolean hasPlainHost(URI address) {
+  /** Tells whether an address is one of HTTP with a host, and has no user. */
+  public static boolean isPlainHttp(URI address) {
     String authority = address.getRawAuthority();
-    return address.getHost() == null
-        ? authority != null && AUTHORITY.matcher(authority).matches()
-        : address.getRawUserInfo() == null;
+    return ("http".equals(address.getScheme()) || "https".equals(address.getScheme()))
+        && (address.getHost() == null
+            ? authority != null && AUTHORITY.matcher(authority).matches()
+            : address.getRawUserInfo() == null);
   }
 
   /**
-   * Returns the first mistake, without a value that could hold a password.
-   *
-   * @param prefix of the configuration keys
+   * Refuses a mistake by its key, which has a prefix, and without a value that could hold a
+   * password.
    */
-  public Optional<String> mistake(String prefix) {
+  public void requireValid(String prefix) {
     if (certFile.isPresent() != keyFile.isPresent()) {
-      return Optional.of("%1$scert-file and %1$skey-file must be set together".formatted(prefix));
+      throw new IllegalArgumentException(
+          "%1$scert-file and %1$skey-file must be set together".formatted(prefix));
     }
     if (proxy.filter(address -> !PROXY.matcher(address).matches()).isPresent()) {
-      return Optional.of(prefix + "proxy-url must be http://host:port, without user");
+      throw new IllegalArgumentException(
+          prefix + "proxy-url must be http://host:port, without user");
     }
-    return unreadable(prefix + "ca-file", caFile)
-        .or(() -> unreadable(prefix + "cert-file", certFile))
-        .or(() -> unreadable(prefix + "key-file", keyFile));
+    caFile.ifPresent(file -> requireReadable(prefix + "ca-file", file));
+    certFile.ifPresent(file -> requireReadable(prefix + "cert-file", file));
+    keyFile.ifPresent(file -> requireReadable(prefix + "key-file", file));
   }
 
-  private static Optional<String> unreadable(String key, Optional<Path> file) {
-    return file.filter(path -> !Files.isReadable(path))
-        .map(path -> key + " must be readable, was " + path);
+  private static void requireReadable(String key, Path file) {
+    if (!Files.isReadable(file)) {
+      throw new IllegalArgumentException(key + " must be readable, was " + file);
+    }
   }
 
-  /** Sets the options of a client. */
-  public void configure(WebClientOptions options) {
+  /** Returns the options of a client that takes this way, and follows no redirect. */
+  public WebClientOptions options() {
+    WebClientOptions options =
+        new WebClientOptions().setUserAgent("productify-optimizer").setFollowRedirects(false);
     caFile.ifPresent(
         file -> options.setTrustOptions(new PemTrustOptions().addCertPath(file.toString())));
     if (certFile.isPresent() && keyFile.isPresent()) {
@@ -84,5 +89,6 @@ public record Connection(
                 new ProxyOptions()
                     .setHost(address.group(1))
                     .setPort(Integer.parseInt(address.group(2)))));
+    return options;
   }
 }

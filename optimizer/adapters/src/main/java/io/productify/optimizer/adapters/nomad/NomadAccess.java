@@ -26,10 +26,7 @@ public record NomadAccess(
 
   public NomadAccess {
     address = checked(address);
-    Optional<String> mistake = connection.mistake("optimizer.nomad.");
-    if (mistake.isPresent()) {
-      throw new IllegalArgumentException(mistake.get());
-    }
+    connection.requireValid("optimizer.nomad.");
   }
 
   public NomadAccess(
@@ -49,9 +46,7 @@ public record NomadAccess(
       return address;
     }
     try {
-      URI uri = new URI(address);
-      boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-      if (http && Connection.hasPlainHost(uri)) {
+      if (Connection.isPlainHttp(new URI(address))) {
         return address.replaceAll("/+$", "");
       }
     } catch (URISyntaxException e) {

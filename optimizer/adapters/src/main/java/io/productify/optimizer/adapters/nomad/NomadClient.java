@@ -40,12 +40,12 @@ final class NomadClient implements AutoCloseable {
     this.access = access;
     this.patience = patience;
     WebClientOptions options =
-        new WebClientOptions()
-            .setUserAgent("productify-optimizer")
-            .setFollowRedirects(false)
+        access
+            .connection()
+            .options()
             .setConnectTimeout(CONNECT_MILLIS)
             .setIdleTimeout(1 + (int) patience.toSeconds());
-    access.connection().configure(options);
+
     this.web = WebClient.create(vertx, options);
   }
 

@@ -3,10 +3,9 @@ package io.productify.optimizer.adapters.prometheus;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.client.ThrottledClient;
-import io.productify.optimizer.adapters.prometheus.discovery.ConventionFinder;
 import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
-import io.productify.optimizer.adapters.prometheus.promql.Grouping;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.queries.CpuQueries;
 import io.productify.optimizer.adapters.prometheus.queries.CpuSeries;
@@ -46,7 +45,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Reads a fleet from Prometheus. Each call sends one query after the other, at a limited rate, and
@@ -89,12 +87,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   public List<Workload> workloads(Instant at) {
     return Arrays.stream(Workload.Kind.values())
         .flatMap(kind ->
-            whole(
-                    client.instant(
-                        List.of(WorkloadQueries.readyMetric(kind)),
-                        WorkloadQueries.list(kind, scope),
-                        at))
-                .series()
+            instant(WorkloadQueries.readyMetric(kind), WorkloadQueries.list(kind, scope), at)
                 .stream()
                 .map(one -> WorkloadQueries.workloadOf(kind, one)))
         .distinct()
@@ -104,9 +97,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
 
   @Override
   public Map<String, String> owners(Instant at) {
-    return whole(client.instant(List.of(WorkloadQueries.OWNERS), WorkloadQueries.owners(scope), at))
-        .series()
-        .stream()
+    return instant(WorkloadQueries.OWNERS, WorkloadQueries.owners(scope), at).stream()
         .map(WorkloadQueries::ownerOf)
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, copy) -> one));
   }
@@ -123,14 +114,11 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
                     cpu.with(cpu.series(), cpu.spans().scrapedEvery(SLOWEST_SCRAPE_SECONDS)),
                     TimeGrid.endingAt(at, CpuQueries.SAMPLE_SECONDS, WindowReader.NEWEST_POINTS)))
             .window();
-    PrometheusAnswer size =
-        whole(client.instant(List.of("the size of a replica"), queries.spec(), at));
-    PrometheusAnswer bounds =
-        whole(
-            client.instant(
-                List.of("the memory of a replica"), queries.bounds(containers(queries)), at));
+    List<SampleSeries> sizes =
+        new ArrayList<>(instant("the size of a replica", queries.spec(), at));
+    sizes.addAll(instant("the memory of a replica", queries.bounds(containers(queries)), at));
     return WorkloadQueries.specOf(
-        size.with(Stream.concat(size.series().stream(), bounds.series().stream()).toList()),
+        PrometheusAnswer.NONE.with(sizes),
         replicas.roster(queries.cpu()).staying(),
         newest
             .level(Series.USABLE_CPU_REQUEST)
@@ -156,12 +144,8 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     List<UsageHistory> parts = new ArrayList<>();
     for (int from = 0; from < grid.length(); from += POINTS_PER_QUERY) {
       TimeGrid part = grid.part(from, Math.min(grid.length(), from + POINTS_PER_QUERY));
-      Load load =
-          target.isCpu()
-              ? Load.assumed(settings, target)
-              : awaited(
-                  ConventionFinder.within(client, Load.assumed(settings, target), part)
-                      .flatMap(known -> rhythms.within(client, known, part)));
+      Load assumed = Load.assumed(settings, target);
+      Load load = target.isCpu() ? assumed : awaited(rhythms.within(client, assumed, part));
       parts.add(readOrSplit(load, queries, part));
     }
     return UsageHistory.joined(grid, parts);
@@ -201,11 +185,12 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
         known -> asked.put(Usage.MEMORY_BYTES, WorkloadQueries.memory(containers(known))));
     if (ofLoad instanceof QueueQueries queue) {
       asked.put(Usage.BACKLOG, queue.meanBacklog(span));
-      asked.put(Usage.FINISHED, queue.finished(span));
-      queue.itemSeconds(span).ifPresent(query -> asked.put(Usage.RESPONSE_SECONDS, query));
+      asked.putAll(SignalQueries.work(queue, span));
     }
     Map<String, String> named = named(asked);
-    failedAtCallers(ofLoad, span).ifPresent(query -> named.put(AT_CALLERS, query));
+    if (ofLoad instanceof SourceQueries source) {
+      source.failedAtCallers(span).ifPresent(query -> named.put(AT_CALLERS, query));
+    }
     PrometheusAnswer answer = whole(client.range(List.of("outcomes and replicas"), named, grid));
     Map<Usage, double[]> columns = columns(asked.keySet(), answer, grid);
     columns.put(Usage.REQUEST_RATE, rates);
@@ -277,18 +262,6 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
         .with(Usage.CORES, step -> load[step] * coresPerUnit(workload));
   }
 
-  private static Optional<String> failedAtCallers(LoadQueries load, int span) {
-    return load instanceof SourceQueries source
-        ? Optional.of(
-                source.candidates().get(0).endings().callers().stream()
-                    .flatMap(source::series)
-                    .map(each -> each.sumOfRates(each.requests(), span))
-                    .toList())
-            .filter(rates -> !rates.isEmpty())
-            .map(Grouping.NONE::sumOf)
-        : Optional.empty();
-  }
-
   /** Adds requests that failed before they reached the counter of the load. */
   private static UsageHistory withFailed(UsageHistory counted, double[] further) {
     double[] rates = counted.points(Usage.REQUEST_RATE);
@@ -338,6 +311,10 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
                 counter -> PromQl.classicOrNative(counter, load.dialect(), PromQl::selector))
             .map(counters ->
                 "count(count %s (%s))".formatted(PromQl.by(PromQl.REPORTER_LABELS), counters));
+  }
+
+  private List<SampleSeries> instant(String asked, String query, Instant at) {
+    return whole(client.instant(List.of(asked), query, at)).series();
   }
 
   private static PrometheusAnswer whole(Uni<PrometheusAnswer> query) {

@@ -37,10 +37,11 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletionStage;
@@ -54,8 +55,6 @@ import java.util.function.Function;
  */
 public final class PrometheusSignals
     implements SignalSource, NodeSource, NodeUsageSource, ObjectiveSource, AutoCloseable {
-
-  private static final double SECONDS_PER_MILLI = 1e-3;
 
   private final SignalSettings settings;
   private final PrometheusSettings prometheus;
@@ -135,10 +134,6 @@ public final class PrometheusSignals
         : all;
   }
 
-  private Uni<PrometheusAnswer> find(String name, String query, Instant now) {
-    return signals.orNothing(name, client.instant(List.of(name), query, now));
-  }
-
   /**
    * Reads the count, the rate of one replica and its latency; columns without samples are absent.
    *
@@ -179,7 +174,12 @@ public final class PrometheusSignals
   /** Reads a history of how replicas answered. */
   private CompletionStage<UsageHistory> answers(
       ScalingTarget target, Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
-    return history(target, asked, grid)
+    return background
+        .run((slow, dialect) ->
+            rhythms
+                .within(slow, Load.assumed(prometheus, target), grid)
+                .map(load -> asked.apply(new SignalQueries(prometheus, load, settings, dialect)))
+                .flatMap(queries -> history(slow, queries, grid)))
         .onFailure()
         .invoke(
             failure -> log.warn("latencies", "latencies cannot be read: " + failure.getMessage()))
@@ -198,58 +198,38 @@ public final class PrometheusSignals
         new Selector(
             settings.nameOf(SignalSeries.ERROR_BUDGET).orElseThrow(),
             List.of(prometheus.series().named("sloth_service", app)));
-    return find("error budget", "min(%s)".formatted(PromQl.selector(budgets)), now)
+    String query = "min(%s)".formatted(PromQl.selector(budgets));
+    return signals
+        .orNothing("error budget", client.instant(List.of("error budget"), query, now))
         .map(answer -> PrometheusAnswer.finite(answer.series()).findFirst())
         .subscribeAsCompletionStage();
   }
 
-  private Uni<UsageHistory> history(
-      ScalingTarget target, Function<SignalQueries, Map<Usage, String>> asked, TimeGrid grid) {
-    return background.run((slow, dialect) ->
-        ConventionFinder.within(slow, Load.assumed(prometheus, target), grid)
-            .flatMap(load -> rhythms.within(slow, load, grid))
-            .flatMap(load ->
-                columns(
-                    slow,
-                    asked.apply(new SignalQueries(prometheus, load, settings, dialect)),
-                    grid)));
-  }
-
-  private static Uni<UsageHistory> columns(
+  /** Sends one query after the other. */
+  private static Uni<UsageHistory> history(
       QueryApi client, Map<Usage, String> asked, TimeGrid grid) {
-    List<Uni<Map.Entry<Usage, List<SampleSeries>>>> answers =
-        asked.entrySet().stream()
-            .map(query ->
-                client
-                    .range(List.of(query.getKey().label()), query.getValue(), grid)
-                    .map(answer -> Map.entry(query.getKey(), answer.requireWhole())))
-            .toList();
+    Map<Usage, List<SampleSeries>> series = new EnumMap<>(Usage.class);
+    List<Uni<PrometheusAnswer>> answers = new ArrayList<>();
+    asked.forEach((usage, query) ->
+        answers.add(
+            client
+                .range(List.of(usage.label()), query, grid)
+                .invoke(answer -> series.put(usage, answer.requireWhole()))));
     return Uni.join()
         .all(answers)
         .usingConcurrencyOf(1)
         .andCollectFailures()
         .onFailure()
         .transform(QueryFailure::joined)
-        .map(read -> onto(grid, read));
+        .map(all -> onto(grid, series));
   }
 
-  private static UsageHistory onto(
-      TimeGrid grid, List<Map.Entry<Usage, List<SampleSeries>>> answers) {
+  private static UsageHistory onto(TimeGrid grid, Map<Usage, List<SampleSeries>> series) {
     Map<Usage, double[]> columns = new EnumMap<>(Usage.class);
-    List<SampleSeries> buckets = List.of();
-    for (Map.Entry<Usage, List<SampleSeries>> answer : answers) {
-      if (answer.getKey() == Usage.LATENCY_BUCKETS) {
-        buckets = answer.getValue();
-      } else {
-        columns.put(answer.getKey(), column(answer.getKey(), answer.getValue(), grid));
-      }
-    }
+    List<SampleSeries> buckets =
+        Objects.requireNonNullElse(series.remove(Usage.LATENCY_BUCKETS), List.of());
+    series.forEach((usage, parts) -> columns.put(usage, SampleSeries.sum(parts, grid)));
     return new UsageHistory(grid, columns, SlowShareQueries.histograms(buckets, grid));
-  }
-
-  private static double[] column(Usage usage, List<SampleSeries> series, TimeGrid grid) {
-    double unit = usage == Usage.RESPONSE_SECONDS ? SECONDS_PER_MILLI : 1;
-    return Arrays.stream(SampleSeries.sum(series, grid)).map(value -> value * unit).toArray();
   }
 
   @Override

@@ -31,11 +31,6 @@ public record RecordedSettings(int stepSeconds, int windowSeconds, double speed)
     }
   }
 
-  /** A step of 15 seconds, a window of 240 minutes, played as fast as it was recorded. */
-  public static RecordedSettings defaults() {
-    return new RecordedSettings(15, 14_400, 1);
-  }
-
   int points() {
     return windowSeconds / stepSeconds;
   }

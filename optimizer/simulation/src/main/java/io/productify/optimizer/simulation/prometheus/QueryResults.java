@@ -115,7 +115,7 @@ record QueryResults(Scrapes scrapes) {
       case "replica rate" -> one(at -> scrapes.rate(REQUESTS, at, span) / meanReplicas(at, span));
       case "running" -> one(at -> meanReplicas(at, span));
       case "failed share" -> one(at -> perRequest(FAILED, at, span));
-      case "response seconds" -> one(at -> 1000 * perRequest(SECONDS, at, span));
+      case "response seconds" -> one(at -> perRequest(SECONDS, at, span));
       case "latency seconds" ->
           one(quantile(query.number("histogram_quantile\\(([\\d.]+)"), span, true));
       case "latency buckets" -> buckets(counter -> at -> scrapes.rate(counter, at, span));

@@ -43,10 +43,7 @@ public record Endpoint(
       throw new IllegalArgumentException(
           KEY + "timeout-ms must be 1 to 300000 milliseconds, was " + timeoutMs);
     }
-    Optional<String> mistake = connection.mistake(KEY);
-    if (mistake.isPresent()) {
-      throw new IllegalArgumentException(mistake.get());
-    }
+    connection.requireValid(KEY);
     if (!parameters.isEmpty()
         && !Stream.of(parameters.split("&", -1)).allMatch(PARAMETER.asMatchPredicate())) {
       throw new IllegalArgumentException(
@@ -84,9 +81,9 @@ public record Endpoint(
   private static String checked(String url) {
     try {
       URI uri = new URI(url);
-      boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
+
       boolean plain = uri.getRawQuery() == null && uri.getRawFragment() == null;
-      if (http && Connection.hasPlainHost(uri) && plain) {
+      if (Connection.isPlainHttp(uri) && plain) {
         return url.replaceAll("/+$", "");
       }
       if (String.valueOf(uri.getRawAuthority()).contains("@")) {

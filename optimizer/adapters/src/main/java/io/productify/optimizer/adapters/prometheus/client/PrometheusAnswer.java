@@ -102,45 +102,46 @@ public record PrometheusAnswer(
    * Reads the body of an answer.
    *
    * @param range whether each series has many samples; else it has one
-   * @throws DecodeException if the body is no usable answer; the message quotes none of it
+   * @throws DecodeException if the body is no usable answer; the message quotes none of it, and
+   *     there is no cause that would
    */
   static PrometheusAnswer parse(List<String> asked, boolean range, String body) {
     JsonObject root = object(body);
     if (!"success".equals(root.getValue("status"))) {
-      throw malformed("the response does not say success");
+      throw new DecodeException("the response does not say success");
     }
     JsonObject data = expect(JsonObject.class, root.getValue("data"), "data");
     String type = range ? "matrix" : "vector";
     if (!type.equals(data.getValue("resultType"))) {
-      throw malformed("the result type is not " + type);
+      throw new DecodeException("the result type is not " + type);
     }
     List<SampleSeries> series = new ArrayList<>();
     for (Object element : expect(JsonArray.class, data.getValue("result"), "result")) {
       series.add(samples(expect(JsonObject.class, element, "a series"), range));
     }
-    List<String> warnings = warnings(root.getValue("warnings"));
+    List<String> warnings = new ArrayList<>();
+    if (root.getValue("warnings") != null) {
+      expect(JsonArray.class, root.getValue("warnings"), "warnings")
+          .forEach(warning -> warnings.add(String.valueOf(warning)));
+    }
+    warnings.removeIf(warning -> warning.startsWith(REMARK));
     if (Boolean.TRUE.equals(root.getValue("isPartial"))) {
       warnings.add("isPartial: a storage node of VictoriaMetrics did not respond");
     }
     return new PrometheusAnswer(asked, series, warnings);
   }
 
-  /** The failure has no cause, which would quote the body. */
-  private static DecodeException malformed(String why) {
-    return new DecodeException(why);
-  }
-
   private static JsonObject object(String body) {
     try {
       return new JsonObject(body);
     } catch (DecodeException e) {
-      throw malformed("the response is not JSON, or is cut short");
+      throw new DecodeException("the response is not JSON, or is cut short");
     }
   }
 
   private static <T> T expect(Class<T> type, @Nullable Object value, String what) {
     if (!type.isInstance(value)) {
-      throw malformed(what + " is missing or of the wrong type");
+      throw new DecodeException(what + " is missing or of the wrong type");
     }
     return type.cast(value);
   }
@@ -160,7 +161,7 @@ public record PrometheusAnswer(
     for (int i = 0; i < times.length; i++) {
       JsonArray pair = expect(JsonArray.class, pairs.getValue(i), "a sample");
       if (pair.size() != 2) {
-        throw malformed("a sample is not a pair");
+        throw new DecodeException("a sample is not a pair");
       }
       times[i] = expect(Number.class, pair.getValue(0), "a time").doubleValue();
       values[i] = number(pair.getValue(1));
@@ -188,18 +189,7 @@ public record PrometheusAnswer(
     try {
       return Double.parseDouble(text);
     } catch (NumberFormatException e) {
-      throw malformed("a value is not a number");
+      throw new DecodeException("a value is not a number");
     }
-  }
-
-  private static List<String> warnings(@Nullable Object field) {
-    List<String> warnings = new ArrayList<>();
-    if (field != null) {
-      for (Object warning : expect(JsonArray.class, field, "warnings")) {
-        warnings.add(String.valueOf(warning));
-      }
-    }
-    warnings.removeIf(warning -> warning.startsWith(REMARK));
-    return warnings;
   }
 }

@@ -75,9 +75,9 @@ public final class PrometheusClient implements QueryApi {
     this.endpoint = endpoint;
     this.onAnswer = onAnswer;
     WebClientOptions options =
-        new WebClientOptions()
-            .setUserAgent("productify-optimizer")
-            .setFollowRedirects(false)
+        endpoint
+            .connection()
+            .options()
             .setDecompressionSupported(true)
             .setConnectTimeout(endpoint.timeoutMs())
             .setKeepAliveTimeout(KEEP_ALIVE_SECONDS)
@@ -85,7 +85,7 @@ public final class PrometheusClient implements QueryApi {
             .setMaxPoolSize(CONNECTIONS);
     options.setSslHandshakeTimeout(
         Math.max(options.getSslHandshakeTimeout(), options.getIdleTimeout()));
-    endpoint.connection().configure(options);
+
     this.web = WebClient.create(vertx.getDelegate(), options);
   }
 
@@ -129,9 +129,7 @@ public final class PrometheusClient implements QueryApi {
   public Uni<PrometheusAnswer> range(List<String> asked, String promQl, TimeGrid grid) {
     int most = (int) Math.min(MAX_POINTS, 1 + LONGEST_RANGE.toSeconds() / grid.stepSeconds());
     if (grid.length() > most) {
-      return range(asked, promQl, grid.part(0, most))
-          .flatMap(
-              first -> range(asked, promQl, grid.part(most, grid.length())).map(first::followedBy));
+      return rangeInParts(asked, promQl, grid, most);
     }
     Map<String, String> parameters =
         Map.of(
@@ -154,13 +152,9 @@ public final class PrometheusClient implements QueryApi {
   }
 
   private Uni<PrometheusAnswer> at(List<String> asked, String promQl, Instant at, boolean range) {
-    return Uni.createFrom()
-        .deferred(() ->
-            ask(
-                asked,
-                range,
-                true,
-                Map.of("query", promQl, "time", Long.toString(at.getEpochSecond()))));
+    Map<String, String> parameters =
+        Map.of("query", promQl, "time", Long.toString(at.getEpochSecond()));
+    return Uni.createFrom().deferred(() -> ask(asked, range, true, parameters));
   }
 
   /**
@@ -234,13 +228,13 @@ public final class PrometheusClient implements QueryApi {
 
   private PrometheusAnswer answerOf(
       List<String> asked, boolean range, HttpResponse<Buffer> response) {
-    if (response.statusCode() == 400 || response.statusCode() == 422) {
+    int status = response.statusCode();
+    if (status == 400 || status == 422) {
       learnDialect(known -> known.without(String.valueOf(response.bodyAsString())));
     }
-    int status = response.statusCode();
     pauses.refused(status, String.valueOf(response.getHeader("Retry-After")).strip());
     if (status != 200) {
-      throw refusal(asked, response);
+      throw mistake(asked, response).orElseGet(() -> QueryFailure.ofStatus(asked, status));
     }
     try {
       String body = response.bodyAsString();
@@ -259,23 +253,6 @@ public final class PrometheusClient implements QueryApi {
     return new ConnectionMistakes(endpoint)
         .of(response)
         .map(message -> new MetricsUnavailableException(message, asked));
-  }
-
-  private MetricsUnavailableException refusal(List<String> asked, HttpResponse<Buffer> response) {
-    int status = response.statusCode();
-    String why =
-        "status "
-            + status
-            + switch (status) {
-              case 400 -> ", the query or a regular expression in it is invalid there";
-              case 422 -> ", the query is invalid there or too large";
-              default -> "";
-            };
-    return mistake(asked, response)
-        .orElseGet(() ->
-            QueryFailure.ofStatus(status)
-                .map(kind -> QueryFailure.unusable(asked, why, kind))
-                .orElseGet(() -> QueryFailure.unusable(asked, why)));
   }
 
   @Override

@@ -65,6 +65,17 @@ public interface QueryApi extends AutoCloseable {
                 asked, "it does not send samples", QueryFailure.Kind.TURNED_DOWN));
   }
 
+  /** Asks for a range in parts of at most some points, one after the other. */
+  default Uni<PrometheusAnswer> rangeInParts(
+      List<String> asked, String promQl, TimeGrid grid, int points) {
+    if (grid.length() <= points) {
+      return range(asked, promQl, grid);
+    }
+    TimeGrid rest = grid.part(points, grid.length());
+    return range(asked, promQl, grid.part(0, points))
+        .flatMap(first -> rangeInParts(asked, promQl, rest, points).map(first::followedBy));
+  }
+
   /** Asks for named queries on a grid, in as few requests as their length allows. */
   default Uni<PrometheusAnswer> range(
       List<String> asked, Map<String, String> named, TimeGrid grid) {

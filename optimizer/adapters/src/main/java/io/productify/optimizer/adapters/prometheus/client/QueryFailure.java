@@ -32,14 +32,20 @@ public final class QueryFailure extends RuntimeException {
     this.kind = kind;
   }
 
-  /** Returns the kind of a status; empty for one that says nothing of the query. */
-  static Optional<Kind> ofStatus(int status) {
+  /** Returns the failure of a status other than 200. */
+  static MetricsUnavailableException ofStatus(List<String> asked, int status) {
+    String why = "status " + status;
     return switch (status) {
-      case 400, 501 -> Optional.of(Kind.INVALID);
-      case 422 -> Optional.of(Kind.TOO_MUCH);
-      case 405, 413, 414, 431 -> Optional.of(Kind.TURNED_DOWN);
-      case 429 -> Optional.of(Kind.BUSY);
-      default -> Optional.empty();
+      case 400 ->
+          unusable(
+              asked,
+              why + ", the query or a regular expression in it is invalid there",
+              Kind.INVALID);
+      case 501 -> unusable(asked, why, Kind.INVALID);
+      case 422 -> unusable(asked, why + ", the query is invalid there or too large", Kind.TOO_MUCH);
+      case 405, 413, 414, 431 -> unusable(asked, why, Kind.TURNED_DOWN);
+      case 429 -> unusable(asked, why, Kind.BUSY);
+      default -> unusable(asked, why);
     };
   }
 

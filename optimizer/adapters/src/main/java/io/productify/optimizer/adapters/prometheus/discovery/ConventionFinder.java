@@ -153,7 +153,7 @@ public final class ConventionFinder {
    * each point, also where it has no samples, so a day or more is searched at each quarter of an
    * hour. Only if that finds nothing, all samples between these points count.
    */
-  public static Uni<Load> within(QueryApi client, Load load, TimeGrid grid) {
+  static Uni<Load> within(QueryApi client, Load load, TimeGrid grid) {
     ConventionSearch search =
         load.queries(client.dialect()).ofSource().map(ConventionSearch::of).orElse(null);
     if (search == null) {

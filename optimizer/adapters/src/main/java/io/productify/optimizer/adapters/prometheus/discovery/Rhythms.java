@@ -77,17 +77,23 @@ public final class Rhythms {
   }
 
   /**
-   * Returns a load with its rhythm. Unless plans have found that, it is read at the end of a
-   * history or, if the load has no samples there, in its middle.
+   * Returns a load with the conventions of a history, and with its rhythm. Unless plans have found
+   * that, it is read at the end of the history or, if the load has no samples there, in its middle.
    */
-  public Uni<Load> within(QueryApi client, Load load, TimeGrid history) {
-    Rhythms known = found.last(load.app()).isPresent() ? this : new Rhythms(assumed, 1);
-    return (known == this
-            ? Uni.createFrom().voidItem()
-            : known.readWithin(client, List.of(load), history))
+  public Uni<Load> within(QueryApi client, Load assumedLoad, TimeGrid history) {
+    return ConventionFinder.within(client, assumedLoad, history)
+        .flatMap(load -> withRhythm(client, load, history));
+  }
+
+  private Uni<Load> withRhythm(QueryApi client, Load load, TimeGrid history) {
+    if (found.last(load.app()).isPresent()) {
+      return Uni.createFrom().item(load.with(load.series(), spans(load.app())));
+    }
+    Rhythms once = new Rhythms(assumed, 1);
+    return once.readWithin(client, List.of(load), history)
         .onFailure()
         .recoverWithNull()
-        .map(done -> load.with(load.series(), known.spans(load.app())));
+        .map(done -> load.with(load.series(), once.spans(load.app())));
   }
 
   private Uni<Void> readWithin(QueryApi client, List<Load> one, TimeGrid history) {

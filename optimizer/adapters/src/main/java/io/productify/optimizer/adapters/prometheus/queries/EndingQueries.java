@@ -69,13 +69,11 @@ public record EndingQueries(SourceQueries load, String prefix) {
   private String requests(BiFunction<SourceSeries, Selector, String> counter) {
     List<SourceSeries> candidates = load.candidates();
     String ofTargets =
-        load.firstWithData(each ->
-                Optional.of(
-                    PromQl.labelled(
-                        each.increasesBy(statusLabels(each), counter.apply(each, each.requests())),
-                        CANDIDATE,
-                        Integer.toString(candidates.indexOf(each)))))
-            .orElseThrow();
+        load.first(each ->
+            PromQl.labelled(
+                each.increasesBy(statusLabels(each), counter.apply(each, each.requests())),
+                CANDIDATE,
+                Integer.toString(candidates.indexOf(each))));
     List<String> kept =
         Stream.concat(
                 Stream.of(CANDIDATE),

@@ -13,7 +13,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** The queries for the tokens and the batches of model servers, and their reading. */
@@ -28,8 +27,8 @@ public record ModelQueries(SourceQueries load) {
 
   /** Returns the computed tokens per second, which are the load. */
   public String tokens(int span) {
-    return sum((each, model) ->
-        "%s + %s".formatted(rate(each, model.prompt(), span), rate(each, model.generated(), span)));
+    return sum(each ->
+        rate(each, model(each).prompt(), span) + " + " + rate(each, model(each).generated(), span));
   }
 
   /**
@@ -41,8 +40,8 @@ public record ModelQueries(SourceQueries load) {
         .formatted(
             tokens(span),
             ofColdCaches(span).map(" - (%s > 0 or vector(0))"::formatted).orElse(""),
-            sum((each, model) -> arrivals(each, span)),
-            sum((each, model) -> rate(each, firstTokens(each, "_count"), span)));
+            sum(each -> arrivals(each, span)),
+            firstTokenRate(span));
   }
 
   /**
@@ -52,7 +51,7 @@ public record ModelQueries(SourceQueries load) {
    * low. A quotient of sums would take one full replica for all of them.
    */
   private String arrivals(SourceSeries each, int span) {
-    String waiting = PromQl.selector(model(each).waiting().where(each.matchers()));
+    String waiting = selector(each, model(each).waiting());
     return "%s * clamp_min(%s / (1 + %s), 1)"
         .formatted(
             rate(each, firstTokens(each, "_count"), span),
@@ -65,9 +64,7 @@ public record ModelQueries(SourceQueries load) {
         .map(cached ->
             "%1$s * (%2$s + %3$s) - %3$s"
                 .formatted(
-                    warmHitRate(span).orElseThrow(),
-                    sum((each, model) -> rate(each, model.prompt(), span)),
-                    cached));
+                    warmHitRate(span).orElseThrow(), rate(ModelSeries::prompt, span), cached));
   }
 
   private Optional<String> cachedTokens(int span) {
@@ -86,17 +83,13 @@ public record ModelQueries(SourceQueries load) {
   private Optional<String> ofWarmReplicas(
       Function<ModelSeries, Optional<Selector>> counter, int span) {
     return load.sum(each ->
-        counter
-            .apply(model(each))
-            .map(found ->
-                "%s and %s"
-                    .formatted(
-                        rate(each, found, span),
-                        each.ofTargets(
-                            "%s offset %ds"
-                                .formatted(
-                                    PromQl.selector(model(each).running().where(each.matchers())),
-                                    ModelSeries.WARM_UP_SECONDS)))));
+        counter.apply(model(each)).map(found -> rate(each, found, span) + " and " + warm(each)));
+  }
+
+  private static String warm(SourceSeries each) {
+    return each.ofTargets(
+        "%s offset %ds"
+            .formatted(selector(each, model(each).running()), ModelSeries.WARM_UP_SECONDS));
   }
 
   /**
@@ -105,24 +98,22 @@ public record ModelQueries(SourceQueries load) {
    */
   public String lateShare(int span) {
     return "1 - %s / %s"
-        .formatted(
-            sum((each, model) ->
-                rate(
-                    each,
-                    firstTokens(each, "_bucket")
-                        .where(
-                            List.of(PromQl.matching("le", spellings(model.firstTokenSeconds())))),
-                    span)),
-            sum((each, model) -> rate(each, firstTokens(each, "_count"), span)));
+        .formatted(sum(each -> rate(each, inTime(each), span)), firstTokenRate(span));
+  }
+
+  private String firstTokenRate(int span) {
+    return sum(each -> rate(each, firstTokens(each, "_count"), span));
   }
 
   private static Selector firstTokens(SourceSeries each, String suffix) {
     return each.histogram().orElseThrow().series().get(0).part(suffix);
   }
 
-  private static String spellings(double bound) {
-    return PromQl.literal(BigDecimal.valueOf(bound).stripTrailingZeros().toPlainString())
-        + "([.]0)?";
+  private static Selector inTime(SourceSeries each) {
+    String bound =
+        BigDecimal.valueOf(model(each).firstTokenSeconds()).stripTrailingZeros().toPlainString();
+    return firstTokens(each, "_bucket")
+        .where(List.of(PromQl.matching("le", PromQl.literal(bound) + "([.]0)?")));
   }
 
   /** Returns the queries of each point of a window, by their names. */
@@ -141,35 +132,25 @@ public record ModelQueries(SourceQueries load) {
     Grouping grouping = load.grouping();
     Map<Series, String> queries = new EnumMap<>(Series.class);
     queries.put(Series.COMPUTED_TOKENS, tokens(span));
-    queries.put(Series.GENERATED_TOKENS, sum((each, model) -> rate(each, model.generated(), span)));
+    queries.put(Series.GENERATED_TOKENS, rate(ModelSeries::generated, span));
     queries.put(Series.FIRST_TOKENS, load.requestRate(span));
     queries.put(
         Series.TOKEN_TIME,
-        sum((each, model) -> rate(each, model.tokenTime().part("_sum"), span))
+        rate(model -> model.tokenTime().part("_sum"), span)
             + " / "
-            + sum((each, model) -> rate(each, model.tokenTime().part("_count"), span)));
+            + rate(model -> model.tokenTime().part("_count"), span));
     queries.put(
         Series.READY_REPLICAS,
-        grouping.aggregate(
-            "count", ofTargets((each, model) -> rate(each, model.generated(), span))));
-    queries.put(Series.WAITING_REQUESTS, sum((each, model) -> gauge(each, model.waiting())));
+        grouping.aggregate("count", load.first(each -> rate(each, model(each).generated(), span))));
+    queries.put(Series.WAITING_REQUESTS, sum(each -> gauge(each, model(each).waiting())));
     queries.put(
         Series.MOST_RUNNING,
-        grouping.aggregate("max", ofTargets((each, model) -> gauge(each, model.running()))));
+        grouping.aggregate("max", load.first(each -> gauge(each, model(each).running()))));
     load.sum(each -> model(each).rejected().map(counter -> rate(each, counter, span)))
         .ifPresent(query -> queries.put(Series.REJECTED_REQUESTS, query));
     cachedTokens(span).ifPresent(query -> queries.put(Series.CACHED_TOKENS, query));
     warmHitRate(span).ifPresent(query -> queries.put(Series.WARM_HIT_RATE, query));
-    // Each engine of a replica has a cache of its own.
-    load.sum(each ->
-            model(each)
-                .cache()
-                .map(cache ->
-                    "%s / %s"
-                        .formatted(
-                            gauge(each, cache),
-                            each.ofTargets(
-                                PromQl.selector(cache.where(each.matchers())) + " >= bool 0"))))
+    load.sum(each -> model(each).cache().map(cache -> meanOfEngines(each, cache)))
         .ifPresent(query -> queries.put(Series.USED_CACHE, query));
     return queries;
   }
@@ -178,12 +159,17 @@ public record ModelQueries(SourceQueries load) {
     return each.convention().model().orElseThrow();
   }
 
-  private String ofTargets(BiFunction<SourceSeries, ModelSeries, String> query) {
-    return load.firstWithData(each -> Optional.of(query.apply(each, model(each)))).orElseThrow();
+  /** Each engine of a replica has a cache of its own. */
+  private static String meanOfEngines(SourceSeries each, Selector gauge) {
+    return gauge(each, gauge) + " / " + each.ofTargets(selector(each, gauge) + " >= bool 0");
   }
 
-  private String sum(BiFunction<SourceSeries, ModelSeries, String> query) {
-    return load.grouping().sum(ofTargets(query));
+  private String sum(Function<SourceSeries, String> ofTargets) {
+    return load.grouping().sum(load.first(ofTargets));
+  }
+
+  private String rate(Function<ModelSeries, Selector> counter, int span) {
+    return sum(each -> rate(each, counter.apply(model(each)), span));
   }
 
   private String rate(SourceSeries each, Selector counter, int span) {
@@ -191,7 +177,11 @@ public record ModelQueries(SourceQueries load) {
   }
 
   private static String gauge(SourceSeries each, Selector gauge) {
-    return each.ofTargets(PromQl.selector(gauge.where(each.matchers())));
+    return each.ofTargets(selector(each, gauge));
+  }
+
+  private static String selector(SourceSeries each, Selector metric) {
+    return PromQl.selector(metric.where(each.matchers()));
   }
 
   /** Adds their answer to a load. */

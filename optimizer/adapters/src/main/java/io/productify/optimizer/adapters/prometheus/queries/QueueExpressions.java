@@ -46,6 +46,10 @@ public record QueueExpressions(SourceSeries series, QueueSeries queue) {
   /** Tells the counters of finished items apart. */
   private static final String COUNTER = "counter";
 
+  QueueExpressions(SourceSeries series) {
+    this(series, series.convention().queue().orElseThrow());
+  }
+
   /** Returns the queries of the newest samples within some seconds, by their names. */
   Map<String, String> steps(int seconds) {
     Function<Selector, String> last = selector -> PromQl.last(selector, seconds, 0);
@@ -152,22 +156,19 @@ public record QueueExpressions(SourceSeries series, QueueSeries queue) {
    * are differences of samples, because {@code rate} would extrapolate only the first.
    */
   String arrivals(int span) {
-    int fresh = Math.max(1, span / 2);
-    Function<Selector, String> now = selector -> PromQl.last(selector, fresh, 0);
-    Function<Selector, String> before = selector -> PromQl.last(selector, fresh, span);
     return "clamp_min((%s - %s) + (%s or vector(0)), 0) / %d"
-        .formatted(backlog(now), backlog(before), done(now, before), span);
+        .formatted(
+            backlog(sampleOf(span, 0)), backlog(sampleOf(span, span)), doneWithin(span), span);
+  }
+
+  /** Returns the newest sample at some age, if it is from the last half of a span before. */
+  private static Function<Selector, String> sampleOf(int span, int ageSeconds) {
+    return selector -> PromQl.last(selector, Math.max(1, span / 2), ageSeconds);
   }
 
   /** Returns the items per second that were finished within a span. */
   String finished(int span) {
-    int fresh = Math.max(1, span / 2);
-    return "(%s) / %d"
-        .formatted(
-            done(
-                selector -> PromQl.last(selector, fresh, 0),
-                selector -> PromQl.last(selector, fresh, span)),
-            span);
+    return "(%s) / %d".formatted(doneWithin(span), span);
   }
 
   /**
@@ -194,7 +195,9 @@ public record QueueExpressions(SourceSeries series, QueueSeries queue) {
   }
 
   /** A counter that went back has begun at 0. An offset that went back tells no work. */
-  private String done(Function<Selector, String> now, Function<Selector, String> before) {
+  private String doneWithin(int span) {
+    Function<Selector, String> now = sampleOf(span, 0);
+    Function<Selector, String> before = sampleOf(span, span);
     return queue.isOffset()
         ? "sum(clamp_min(%s - %s, 0))".formatted(offset(now), offset(before))
         : Grouping.NONE.sumOf(

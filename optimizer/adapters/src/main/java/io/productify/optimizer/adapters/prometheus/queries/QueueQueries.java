@@ -58,24 +58,24 @@ public record QueueQueries(SourceQueries source) implements LoadQueries {
 
   @Override
   public String requestRate(int span) {
-    return first(each -> Optional.of(each.arrivals(span)));
+    return first(each -> each.arrivals(span));
   }
 
   public String meanBacklog(int span) {
-    return first(each -> Optional.of(each.meanBacklog(span)));
+    return first(each -> each.meanBacklog(span));
   }
 
   public String finished(int span) {
-    return first(each -> Optional.of(each.finished(span)));
+    return first(each -> each.finished(span));
   }
 
   public Optional<String> itemSeconds(int span) {
-    return firstIfAny(each -> each.itemSeconds(span));
+    return source.firstWithData(each -> new QueueExpressions(each).itemSeconds(span));
   }
 
   /** Returns the query of the time between two scrapes. */
   String scrapeInterval() {
-    return first(each -> Optional.of(RhythmQueries.scrapeInterval(each.backlog(), grouping())));
+    return first(each -> RhythmQueries.scrapeInterval(each.backlog(), grouping()));
   }
 
   /** Returns the points that are read for a part of a window. A step holds at least one scrape. */
@@ -91,13 +91,13 @@ public record QueueQueries(SourceQueries source) implements LoadQueries {
     Map<SourceSeries, Map<String, String>> written = new HashMap<>();
     Map<String, String> queries = new LinkedHashMap<>();
     for (String name : expressions().steps(stepSeconds).keySet()) {
-      queries.put(
-          name,
-          first(each ->
+      Function<SourceSeries, Optional<String>> query =
+          each ->
               Optional.ofNullable(
                   written
-                      .computeIfAbsent(each.series(), any -> each.steps(stepSeconds))
-                      .get(name))));
+                      .computeIfAbsent(each, any -> new QueueExpressions(each).steps(stepSeconds))
+                      .get(name));
+      queries.put(name, source.firstWithData(query).orElseThrow());
     }
     return queries;
   }
@@ -122,16 +122,10 @@ public record QueueQueries(SourceQueries source) implements LoadQueries {
 
   /** Returns those of the first convention. */
   public QueueExpressions expressions() {
-    SourceSeries first = source.candidates().get(0);
-    return new QueueExpressions(first, first.convention().queue().orElseThrow());
+    return new QueueExpressions(source.candidates().get(0));
   }
 
-  private String first(Function<QueueExpressions, Optional<String>> query) {
-    return firstIfAny(query).orElseThrow();
-  }
-
-  private Optional<String> firstIfAny(Function<QueueExpressions, Optional<String>> query) {
-    return source.firstWithData(each ->
-        each.convention().queue().flatMap(queue -> query.apply(new QueueExpressions(each, queue))));
+  private String first(Function<QueueExpressions, String> query) {
+    return source.first(each -> query.apply(new QueueExpressions(each)));
   }
 }

@@ -133,6 +133,11 @@ public final class SourceQueries implements LoadQueries {
         : Optional.of("(" + String.join(" or on " + on + " ", all) + ")");
   }
 
+  /** Does the same for a query that every candidate has. */
+  String first(Function<SourceSeries, String> query) {
+    return firstWithData(query.andThen(Optional::of)).orElseThrow();
+  }
+
   /** Adds up a query that has a series for each target. */
   Optional<String> sum(Function<SourceSeries, Optional<String>> ofTargets) {
     return firstWithData(ofTargets).map(grouping()::sum);
@@ -145,7 +150,7 @@ public final class SourceQueries implements LoadQueries {
 
   @Override
   public String rateOfAll(int span) {
-    return sum(each -> Optional.of(each.ofTargets(rates.of(each.requests(), span)))).orElseThrow();
+    return grouping().sum(first(each -> each.ofTargets(rates.of(each.requests(), span))));
   }
 
   @Override
@@ -195,20 +200,18 @@ public final class SourceQueries implements LoadQueries {
 
   /** Returns their mean response time. */
   Optional<String> secondsWithoutWork(int span) {
-    return firstWithData(each ->
-        each.histogram()
-            .flatMap(time ->
-                Stream.of("_sum", "_count")
-                    .flatMap(part ->
-                        each
-                            .ofTargets(
-                                time.series().get(0).part(part),
-                                each.withoutWork(),
-                                series -> rates.of(series, span))
-                            .stream())
-                    .map(each.grouping()::sum)
-                    .reduce("%s / %s"::formatted)
-                    .map(mean -> PromQl.inSeconds(mean, time.unitsPerSecond()))));
+    return firstWithData(
+        each -> each.histogram().flatMap(time -> secondsWithoutWork(each, time, span)));
+  }
+
+  private Optional<String> secondsWithoutWork(SourceSeries each, ResponseTime time, int span) {
+    return Stream.of("_sum", "_count")
+        .map(time.series().get(0)::part)
+        .flatMap(
+            part -> each.ofTargets(part, each.withoutWork(), one -> rates.of(one, span)).stream())
+        .map(each.grouping()::sum)
+        .reduce("%s / %s"::formatted)
+        .map(mean -> PromQl.inSeconds(mean, time.unitsPerSecond()));
   }
 
   /**
@@ -248,6 +251,16 @@ public final class SourceQueries implements LoadQueries {
             .filter(any -> each.countsErrors()));
   }
 
+  /** Returns the requests per second that failed at the callers; empty if none counts them. */
+  public Optional<String> failedAtCallers(int span) {
+    List<String> sums =
+        candidates.get(0).endings().callers().stream()
+            .flatMap(this::series)
+            .map(each -> each.sum(rates.of(each.requests(), span)))
+            .toList();
+    return sums.isEmpty() ? Optional.empty() : Optional.of(Grouping.NONE.sumOf(sums));
+  }
+
   /** Returns a query of the histogram of the load; empty without one. */
   public Optional<String> ofHistogram(BiFunction<Selector, ResponseTime, String> query) {
     return firstWithData(
@@ -276,7 +289,7 @@ public final class SourceQueries implements LoadQueries {
 
   @Override
   public Optional<String> ofCounters(Function<Selector, String> expression) {
-    return firstWithData(each -> Optional.of(expression.apply(each.requests())));
+    return Optional.of(first(each -> expression.apply(each.requests())));
   }
 
   @Override

@@ -109,10 +109,6 @@ public record SourceSeries(
     return grouping().sum(ofTargets(series));
   }
 
-  public String sumOfRates(Selector counter, int span) {
-    return sum(rates.of(counter, span));
-  }
-
   /**
    * Returns for each target an expression of the series of a metric that have one of some statuses.
    */

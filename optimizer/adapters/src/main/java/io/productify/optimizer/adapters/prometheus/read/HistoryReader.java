@@ -5,7 +5,6 @@ import io.productify.optimizer.adapters.prometheus.client.OnceLog;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
-import io.productify.optimizer.adapters.prometheus.discovery.ConventionFinder;
 import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
 import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.adapters.prometheus.promql.Grouping;
@@ -19,7 +18,6 @@ import io.productify.optimizer.adapters.prometheus.queries.OfferedLoad;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
-import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.util.Arrays;
 import java.util.List;
@@ -55,8 +53,8 @@ public final class HistoryReader {
   Uni<MetricsWindow> read(Load load, TimeGrid grid) {
     return background
         .run((client, dialect) ->
-            ConventionFinder.within(client, load, grid)
-                .flatMap(found -> rhythms.within(client, found, grid))
+            rhythms
+                .within(client, load, grid)
                 .flatMap(found -> window(client, found, grid, dialect)))
         .onFailure()
         .invoke(failure ->
@@ -85,18 +83,9 @@ public final class HistoryReader {
    */
   private static Uni<double[]> ofModelServers(
       QueryApi client, ModelQueries model, TimeGrid grid, int span) {
-    String query = model.arrivingTokens(span);
-    return Multi.createFrom()
-        .range(0, (grid.length() + PART_POINTS - 1) / PART_POINTS)
-        .map(i -> grid.part(i * PART_POINTS, Math.min(grid.length(), (i + 1) * PART_POINTS)))
-        .onItem()
-        .transformToUniAndConcatenate(part ->
-            client
-                .range(model.load().counterNames(), query, part)
-                .map(answer -> SampleSeries.sum(answer.requireWhole(), part)))
-        .collect()
-        .asList()
-        .map(parts -> parts.stream().flatMapToDouble(Arrays::stream).toArray());
+    return client
+        .rangeInParts(model.load().counterNames(), model.arrivingTokens(span), grid, PART_POINTS)
+        .map(answer -> SampleSeries.sum(answer.requireWhole(), grid));
   }
 
   public static Uni<double[]> read(QueryApi client, Load asked, TimeGrid grid, Dialect dialect) {

@@ -30,6 +30,11 @@ public record SignalSettings(Map<String, String> names, String nodeLabel) {
         .filter(name -> !name.isEmpty());
   }
 
+  /** Returns the name of a metric that has a default. */
+  public String metric(SignalSeries series) {
+    return nameOf(series).orElseThrow();
+  }
+
   /** Says that the histogram of response times is missing, and how to mend that. */
   public String missingHistogram(NamedLoad load) {
     if (!load.source().equals(NamedLoad.DEFAULT)) {
@@ -37,6 +42,6 @@ public record SignalSettings(Map<String, String> names, String nodeLabel) {
     }
     SignalSeries histogram = SignalSeries.RESPONSE_TIME_BUCKET;
     return "Prometheus has no %s: export it, or set optimizer.signals.%s"
-        .formatted(nameOf(histogram).orElseThrow(), histogram.key());
+        .formatted(metric(histogram), histogram.key());
   }
 }

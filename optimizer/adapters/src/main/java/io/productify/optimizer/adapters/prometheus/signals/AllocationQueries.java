@@ -4,7 +4,6 @@ import io.productify.optimizer.adapters.prometheus.promql.NomadSeries;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSeries;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.load.MetricNames;
-import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Signal;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -21,7 +20,7 @@ import java.util.function.UnaryOperator;
  *
  * @param spanSeconds range of a rate or a mean
  */
-record AllocationQueries(SignalSettings settings, ScalingTarget target, int spanSeconds) {
+record AllocationQueries(SignalSettings settings, NomadSeries nomad, int spanSeconds) {
 
   /** Largest real memory limit, 128 GiB: kernels report a higher one if there is none. */
   private static final long MOST_BYTES_OF_A_LIMIT = 128L << 30;
@@ -60,10 +59,7 @@ record AllocationQueries(SignalSettings settings, ScalingTarget target, int span
           Signal.WARMING_UP,
           "count(max by (alloc_id) (%1$s and%2$s%3$s unless%2$s(%4$s)))"
               .formatted(
-                  starting,
-                  SAME_TASK,
-                  new NomadSeries(target).ofTask(MetricNames.ALLOCS_CPU_ALLOCATED),
-                  stopped));
+                  starting, SAME_TASK, nomad.ofTask(MetricNames.ALLOCS_CPU_ALLOCATED), stopped));
     }
     return queries;
   }
@@ -82,15 +78,14 @@ record AllocationQueries(SignalSettings settings, ScalingTarget target, int span
 
   private String cpuPercent(String ticks) {
     return "100 * %s /%s(%s > 0)"
-        .formatted(
-            ticks, SAME_TASK, new NomadSeries(target).ofTask(MetricNames.ALLOCS_CPU_ALLOCATED));
+        .formatted(ticks, SAME_TASK, nomad.ofTask(MetricNames.ALLOCS_CPU_ALLOCATED));
   }
 
   private Map<Signal, String> cpu(String percent) {
     Map<Signal, String> queries = new EnumMap<>(Signal.class);
     both(queries, percent, Signal.AVERAGE_CPU, Signal.MAX_CPU);
     String measured =
-        target.task().isEmpty() ? "max by (alloc_id) (%s)".formatted(percent) : percent;
+        nomad.target().task().isEmpty() ? "max by (alloc_id) (%s)".formatted(percent) : percent;
     queries.put(Signal.MEASURED, "count(%s)".formatted(measured));
     return queries;
   }
@@ -102,7 +97,7 @@ record AllocationQueries(SignalSettings settings, ScalingTarget target, int span
         "(%s > 0 or %s > 0) <= %d"
             .formatted(
                 series(SignalSeries.MEMORY_MAX),
-                new NomadSeries(target).ofTask(MetricNames.ALLOCS_MEMORY_ALLOCATED),
+                nomad.ofTask(MetricNames.ALLOCS_MEMORY_ALLOCATED),
                 MOST_BYTES_OF_A_LIMIT);
     both(
         queries,
@@ -113,7 +108,7 @@ record AllocationQueries(SignalSettings settings, ScalingTarget target, int span
         queries,
         warm.apply(
             "100 * %s / on (instance) group_left () (max by (instance) (%s) > 0)"
-                .formatted(used, settings.nameOf(SignalSeries.HOST_MEMORY_TOTAL).orElseThrow())),
+                .formatted(used, settings.metric(SignalSeries.HOST_MEMORY_TOTAL))),
         Signal.AVERAGE_NODE_MEMORY,
         Signal.MAX_NODE_MEMORY);
   }
@@ -133,6 +128,6 @@ record AllocationQueries(SignalSettings settings, ScalingTarget target, int span
   }
 
   private String series(SignalSeries metric, UnaryOperator<String> expression) {
-    return new NomadSeries(target).ofTask(settings.nameOf(metric).orElseThrow(), expression);
+    return nomad.ofTask(settings.metric(metric), expression);
   }
 }

@@ -30,16 +30,16 @@ public record NodeReader(QueryApi client, SignalSettings settings) {
   private static final String CPU_RANGE = "[2m]";
 
   public Uni<List<ClusterNode>> nodes(Instant now) {
-    String total = metric(SignalSeries.HOST_MEMORY_TOTAL);
+    String total = settings.metric(SignalSeries.HOST_MEMORY_TOTAL);
     return client
         .instant(List.of(total), total, now)
-        .map(answer -> answer.requireWhole().stream().map(this::node).toList())
-        .invoke(nodes -> {
-          if (nodes.isEmpty()) {
+        .map(answer -> {
+          if (answer.requireWhole().isEmpty()) {
             throw new MetricsUnavailableException(
                 "no series of any node: set publish_node_metrics in Nomad's telemetry",
                 List.of(total));
           }
+          return answer.series().stream().map(this::node).toList();
         });
   }
 
@@ -63,9 +63,9 @@ public record NodeReader(QueryApi client, SignalSettings settings) {
 
   public Uni<Map<String, NodeUsage>> usage(String pool, Instant now) {
     String active = "{" + ACTIVE + ",node_pool=" + PromQl.quoted(pool) + "}";
-    String used = metric(SignalSeries.HOST_MEMORY_USED);
-    String total = metric(SignalSeries.HOST_MEMORY_TOTAL);
-    String idle = metric(SignalSeries.HOST_CPU_IDLE);
+    String used = settings.metric(SignalSeries.HOST_MEMORY_USED);
+    String total = settings.metric(SignalSeries.HOST_MEMORY_TOTAL);
+    String idle = settings.metric(SignalSeries.HOST_CPU_IDLE);
     String busy = "(1 - avg_over_time(%s%s%s) / 100)".formatted(idle, active, CPU_RANGE);
     return Uni.combine()
         .all()
@@ -111,9 +111,5 @@ public record NodeReader(QueryApi client, SignalSettings settings) {
   private static OptionalDouble known(Map<String, Double> values, String node) {
     Double value = values.get(node);
     return value == null ? OptionalDouble.empty() : OptionalDouble.of(value);
-  }
-
-  private String metric(SignalSeries series) {
-    return settings.nameOf(series).orElseThrow();
   }
 }

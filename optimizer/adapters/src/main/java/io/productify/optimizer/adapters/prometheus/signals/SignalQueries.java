@@ -42,8 +42,8 @@ public record SignalQueries(
     return new CounterRates(dialect, found.spans());
   }
 
-  private AllocationQueries allocations() {
-    return new AllocationQueries(settings, target(), prometheus.window().rateWindowSeconds());
+  private NomadSeries nomad() {
+    return new NomadSeries(target());
   }
 
   /**
@@ -52,10 +52,13 @@ public record SignalQueries(
    * @param warmUp time after its start in which a replica gives no signal
    */
   public Map<Signal, String> of(Duration warmUp) {
-    Map<Signal, String> queries = new EnumMap<>(Signal.class);
-    queries.putAll(allocations().ofWarm(warmUp));
-    group(queries);
-    room().ifPresent(query -> queries.put(Signal.ROOM, query));
+    Map<Signal, String> queries =
+        new AllocationQueries(settings, nomad(), prometheus.window().rateWindowSeconds())
+            .ofWarm(warmUp);
+    // Without a known group these metrics would cover all groups.
+    if (nomad().knowsGroup()) {
+      group(queries);
+    }
     application(queries, found.spans().seconds());
     return queries;
   }
@@ -80,21 +83,30 @@ public record SignalQueries(
   /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */
   public Map<Usage, String> latencies(int stepSeconds, double percent) {
     int span = Math.max(stepSeconds, found.spans().seconds());
-    LoadQueries load = load();
-    String meanReplicas = new ReplicaCounts(target(), load, span).onNomad(instances());
+    Map<Usage, String> queries =
+        answers(new ReplicaCounts(target(), load(), span).onNomad(instances()), span);
+    queries.putAll(quantile(percent / 100, span));
+    return queries;
+  }
+
+  private Map<Usage, String> answers(String replicas, int span) {
     Map<Usage, String> queries = new EnumMap<>(Usage.class);
-    queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load.requestRate(span), meanReplicas));
-    double share = percent / 100;
+    queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load().requestRate(span), replicas));
+    load().responseTime(span).ifPresent(query -> queries.put(Usage.RESPONSE_SECONDS, query));
+    return queries;
+  }
+
+  private Map<Usage, String> quantile(double share, int span) {
+    Map<Usage, String> queries = new EnumMap<>(Usage.class);
     ofBuckets((buckets, units) ->
-            PromQl.inSeconds(PromQl.latency(buckets, share, span, load.dialect()), units))
+            PromQl.inSeconds(PromQl.latency(buckets, share, span, load().dialect()), units))
         .ifPresent(query -> queries.put(Usage.LATENCY_SECONDS, query));
     ofBuckets(
             (buckets, units) -> PromQl.inSeconds(PromQl.latencyFloor(buckets, share, span), units))
         .ifPresent(query -> queries.put(Usage.LATENCY_FLOOR, query));
     ofBuckets((buckets, units) -> SlowShareQueries.summed(buckets, units, span))
         .ifPresent(query -> queries.put(Usage.LATENCY_BUCKETS, query));
-    load.responseTime(span)
-        .ifPresent(seconds -> queries.put(Usage.RESPONSE_SECONDS, "1000 * " + seconds));
+
     return queries;
   }
 
@@ -105,9 +117,8 @@ public record SignalQueries(
           source.ofHistogram(
               (series, time) -> query.apply(series.part("_bucket"), time.unitsPerSecond()));
       case DefaultSeriesQueries own ->
-          settings
-              .nameOf(SignalSeries.RESPONSE_TIME_BUCKET)
-              .map(name -> query.apply(own.selector(name), 1));
+          Optional.of(
+              query.apply(own.selector(settings.metric(SignalSeries.RESPONSE_TIME_BUCKET)), 1));
       default -> Optional.empty();
     };
   }
@@ -121,31 +132,22 @@ public record SignalQueries(
   /** Returns those queries, and the ones of the failed and the unanswered share. */
   public Map<Usage, String> outcomes(int stepSeconds, Optional<LatencyObjective> latency) {
     int span = Math.max(stepSeconds, found.spans().seconds());
-    LoadQueries load = load();
-    if (load instanceof QueueQueries queue) {
-      return work(queue, meanReplicas(stepSeconds), span);
-    }
-    Map<Usage, String> queries =
-        latencies(
-            stepSeconds,
-            latency.map(LatencyObjective::percent).orElse(LatencyObjective.DEFAULT_PERCENT));
     String replicas = meanReplicas(stepSeconds);
-    queries.put(Usage.RUNNING, replicas);
-    queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load.requestRate(span), replicas));
-    queries.putAll(badShares(load, span));
-    if (latency.isEmpty()) {
-      List.of(Usage.LATENCY_SECONDS, Usage.LATENCY_FLOOR, Usage.LATENCY_BUCKETS)
-          .forEach(queries::remove);
+    Map<Usage, String> queries = new EnumMap<>(Map.of(Usage.RUNNING, replicas));
+    if (load() instanceof QueueQueries queue) {
+      queries.putAll(work(queue, span));
+    } else {
+      queries.putAll(answers(replicas, span));
+      queries.putAll(badShares(load(), span));
+      latency.ifPresent(objective -> queries.putAll(quantile(objective.percent() / 100, span)));
     }
     return queries;
   }
 
-  private static Map<Usage, String> work(QueueQueries queue, String replicas, int span) {
-    Map<Usage, String> queries =
-        new EnumMap<>(Map.of(Usage.RUNNING, replicas, Usage.FINISHED, queue.finished(span)));
-    queue
-        .itemSeconds(span)
-        .ifPresent(seconds -> queries.put(Usage.RESPONSE_SECONDS, "1000 * " + seconds));
+  /** Returns the queries of the finished items of a queue, and of the time that each has taken. */
+  public static Map<Usage, String> work(QueueQueries queue, int span) {
+    Map<Usage, String> queries = new EnumMap<>(Map.of(Usage.FINISHED, queue.finished(span)));
+    queue.itemSeconds(span).ifPresent(query -> queries.put(Usage.RESPONSE_SECONDS, query));
     return queries;
   }
 
@@ -167,66 +169,44 @@ public record SignalQueries(
 
   /** Returns the query of the number of jobs that the target's series of Nomad belong to. */
   public String jobs() {
-    return NomadSeries.countJobs(
-        new NomadSeries(target()).ofTask(MetricNames.ALLOCS_CPU_ALLOCATED));
+    return NomadSeries.countJobs(nomad().ofTask(MetricNames.ALLOCS_CPU_ALLOCATED));
   }
 
   /** Returns the query of the time at which the allocations were last measured. */
-  Optional<String> newestSample() {
-    return settings
-        .nameOf(SignalSeries.CPU_TICKS)
-        .map(new NomadSeries(target())::ofTask)
-        .map("max(timestamp(%s))"::formatted);
+  String newestSample() {
+    return "max(timestamp(%s))".formatted(nomad().ofTask(settings.metric(SignalSeries.CPU_TICKS)));
   }
 
   /** Counts the replicas that fit on the active nodes of the pools in which the group runs. */
-  private Optional<String> room() {
-    NomadSeries nomad = new NomadSeries(target());
-    String cpu = nomad.ofGroup(MetricNames.ALLOCS_CPU_ALLOCATED);
+  private String room() {
+    String cpu = nomad().ofGroup(MetricNames.ALLOCS_CPU_ALLOCATED);
+    String memory = nomad().ofGroup(MetricNames.ALLOCS_MEMORY_ALLOCATED);
+    String freeCpu = settings.metric(SignalSeries.FREE_CPU);
+    String freeBytes = "2^20 * " + settings.metric(SignalSeries.FREE_MEMORY);
     String fitting = "(%s{" + NodeReader.ACTIVE + "} / scalar(max(sum by (alloc_id) (%s))))";
-    return settings
-        .nameOf(SignalSeries.FREE_CPU)
-        .filter(name -> nomad.knowsGroup())
-        .flatMap(freeCpu ->
-            settings
-                .nameOf(SignalSeries.FREE_MEMORY)
-                .map(freeMemory ->
-                    "sum(floor(%1$s <= %2$s or %2$s) and on (node_pool) (%3$s and on (instance) %4$s))"
-                        .formatted(
-                            fitting.formatted(freeCpu, cpu),
-                            fitting.formatted(
-                                "2^20 * " + freeMemory,
-                                nomad.ofGroup(MetricNames.ALLOCS_MEMORY_ALLOCATED)),
-                            freeCpu,
-                            cpu)));
+    return "sum(floor(%1$s <= %2$s or %2$s) and on (node_pool) (%3$s and on (instance) %4$s))"
+        .formatted(
+            fitting.formatted(freeCpu, cpu), fitting.formatted(freeBytes, memory), freeCpu, cpu);
   }
 
   private void group(Map<Signal, String> queries) {
-    summary(SignalSeries.QUEUED).ifPresent(query -> queries.put(Signal.QUEUED, query));
-    summary(SignalSeries.REJECTED).ifPresent(query -> queries.put(Signal.REJECTED, query));
-    ofGroup(
-            SignalSeries.FAILED,
-            failed -> "%1$s - min_over_time(%1$s%2$s)".formatted(failed, RECENTLY))
-        .map(SignalQueries::ofOneServer)
-        .ifPresent(query -> queries.put(Signal.FAILED, query));
-  }
-
-  private Optional<String> summary(SignalSeries metric) {
-    return ofGroup(metric, UnaryOperator.identity()).map(SignalQueries::ofOneServer);
+    queries.put(Signal.ROOM, room());
+    queries.put(
+        Signal.QUEUED, summary(settings.metric(SignalSeries.QUEUED), UnaryOperator.identity()));
+    settings
+        .nameOf(SignalSeries.REJECTED)
+        .ifPresent(name -> queries.put(Signal.REJECTED, summary(name, UnaryOperator.identity())));
+    queries.put(
+        Signal.FAILED,
+        summary(
+            settings.metric(SignalSeries.FAILED),
+            failed -> "%1$s - min_over_time(%1$s%2$s)".formatted(failed, RECENTLY)));
   }
 
   /** After an election, the old leader exports its job summaries for another minute. */
-  private static String ofOneServer(String summaries) {
-    return "sum(max by (namespace, job, exported_job, task_group) (%s))".formatted(summaries);
-  }
-
-  /** Without a known group these metrics would cover all groups, so they are not read. */
-  private Optional<String> ofGroup(SignalSeries metric, UnaryOperator<String> expression) {
-    NomadSeries nomad = new NomadSeries(target());
-    return settings
-        .nameOf(metric)
-        .filter(name -> nomad.knowsGroup())
-        .map(name -> nomad.ofGroup(name, expression));
+  private String summary(String metric, UnaryOperator<String> expression) {
+    return "sum(max by (namespace, job, exported_job, task_group) (%s))"
+        .formatted(nomad().ofGroup(metric, expression));
   }
 
   private void application(Map<Signal, String> queries, int span) {

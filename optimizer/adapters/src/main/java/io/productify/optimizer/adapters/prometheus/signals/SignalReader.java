@@ -57,7 +57,7 @@ public final class SignalReader {
     SignalQueries written = new SignalQueries(prometheus, load, settings, dialect);
     Map<String, String> queries = new LinkedHashMap<>();
     written.of(warmUp).forEach((signal, text) -> queries.put(signal.label(), text));
-    written.newestSample().ifPresent(query -> queries.put(MEASURED_AT, query));
+    queries.put(MEASURED_AT, written.newestSample());
     queries.put(JOBS, written.jobs());
     return queries;
   }

@@ -24,9 +24,7 @@ class ThrottledClientTest {
             .item(() -> {
               sentMillis.add(scheduler.millis());
               if (scheduler.instant().getEpochSecond() < seconds) {
-                throw QueryFailure.ofStatus(status)
-                    .map(kind -> QueryFailure.unusable(List.of("up"), "", kind))
-                    .orElseGet(() -> QueryFailure.unusable(List.of("up"), ""));
+                throw QueryFailure.ofStatus(List.of("up"), status);
               }
               return PrometheusAnswer.NONE;
             });
