@@ -79,8 +79,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
 
   @Override
   public List<FoundLoad> loads(Instant at) {
-    return awaited(
-        Uni.createFrom().completionStage(new PrometheusLoads(client, settings).find(at)));
+    return new PrometheusLoads(client, settings).all(at);
   }
 
   @Override
@@ -226,12 +225,8 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   }
 
   private String cores(WorkloadQueries workload, int span) {
-    return "%s * %s"
-        .formatted(
-            Load.assumed(settings, workload.cpu())
-                .queries(client.dialect())
-                .requestRate(cpuSpan(span)),
-            coresPerUnit(workload));
+    LoadQueries cpu = Load.assumed(settings, workload.cpu()).queries(client.dialect());
+    return cpu.requestRate(cpuSpan(span)) + " * " + coresPerUnit(workload);
   }
 
   /** The scrape interval of containers is not measured, so a range holds two of the slowest. */

@@ -26,16 +26,13 @@ import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Naming;
 import io.productify.optimizer.load.source.QueueSeries;
 import io.productify.optimizer.load.source.Selector;
-import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,61 +98,68 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
 
   @Override
   public CompletionStage<List<FoundLoad>> find(Instant now) {
-    return Multi.createFrom()
-        .iterable(conventions())
-        .onItem()
-        .transformToUniAndConcatenate(each -> find(each.getKey(), each.getValue(), now))
-        .collect()
-        .asList()
-        .map(PrometheusLoads::distinct)
+    return Uni.createFrom()
+        .item(() -> all(now))
+        .runSubscriptionOn(Thread::startVirtualThread)
         .subscribeAsCompletionStage();
   }
 
-  private List<Map.Entry<String, Convention>> conventions() {
-    List<Map.Entry<String, Convention>> all = new ArrayList<>();
-    settings
-        .sources()
-        .all()
-        .forEach(
-            source -> source.conventions().forEach(one -> all.add(Map.entry(source.name(), one))));
-    Convention configured =
-        new Convention(
-            new Naming(
-                List.of(settings.appLabel()),
-                Naming.NAME,
-                List.of(NomadSeries.NAMESPACE),
-                Optional.of(NomadSeries.NAMESPACE)),
-            new Selector(settings.requestCounter(), List.of()),
-            Endings.UNKNOWN,
-            Optional.empty(),
-            Optional.empty(),
-            List.of(),
-            Optional.empty(),
-            Optional.empty());
-    all.add(Map.entry(NamedLoad.DEFAULT, configured));
-    return all;
+  /** Waits for each query. Of several conventions of a source, a plan reads the first. */
+  List<FoundLoad> all(Instant now) {
+    List<FoundLoad> found = new ArrayList<>();
+    for (LoadSource source : settings.sources().all()) {
+      source.conventions().forEach(one -> found.addAll(find(source.name(), one, now)));
+    }
+    found.addAll(find(NamedLoad.DEFAULT, ofDefaultSeries(), now));
+    Set<List<Object>> seen = new HashSet<>();
+    found.removeIf(load -> !seen.add(List.of(load.load(), load.matchers())));
+    found.sort(
+        Comparator.comparingDouble(FoundLoad::requestsPerSecond)
+            .reversed()
+            .thenComparing(load -> load.load().text() + load.matchers()));
+    return found;
   }
 
-  private Uni<List<FoundLoad>> find(String source, Convention convention, Instant now) {
-    return rates(convention, assumed, now)
-        .flatMap(rates ->
-            rates.isEmpty()
-                ? Uni.createFrom().item(List.of())
-                : rhythms(convention, now)
-                    .flatMap(rhythms ->
-                        withFlushed(convention, rates, rhythms, now)
-                            .map(all -> loads(source, convention, all, rhythms)))
-                    .flatMap(loads -> withPods(source, convention, loads, now)));
+  private Convention ofDefaultSeries() {
+    return new Convention(
+        new Naming(
+            List.of(settings.appLabel()),
+            Naming.NAME,
+            List.of(NomadSeries.NAMESPACE),
+            Optional.of(NomadSeries.NAMESPACE)),
+        new Selector(settings.requestCounter(), List.of()),
+        Endings.UNKNOWN,
+        Optional.empty(),
+        Optional.empty(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty());
   }
 
-  private Uni<List<FoundLoad>> withPods(
+  private List<FoundLoad> find(String source, Convention convention, Instant now) {
+    Map<Key, Double> rates = rates(convention, assumed, now);
+    if (rates.isEmpty()) {
+      return List.of();
+    }
+    Map<Key, RateSpans> rhythms = rhythms(convention, now);
+    // Flushed counters are read again, in their own rhythm.
+    for (RateSpans own :
+        rhythms.values().stream().filter(RateSpans::isFlushed).distinct().toList()) {
+      Map<Key, Double> again = rates(convention, own, now);
+      again.keySet().removeIf(key -> !own.equals(rhythms.get(key)));
+      rates.putAll(again);
+    }
+    return withPods(source, convention, loads(source, convention, rates, rhythms), now);
+  }
+
+  private List<FoundLoad> withPods(
       String source, Convention convention, Map<Key, FoundLoad> loads, Instant now) {
     boolean perReplica =
         settings.sources().named(source).filter(LoadSource::perReplica).isPresent();
     if (!perReplica
         && (SIDECARS.contains(source)
             || loads.values().stream().noneMatch(FoundLoad::isCountedByProxy))) {
-      return Uni.createFrom().item(List.copyOf(loads.values()));
+      return List.copyOf(loads.values());
     }
     Selector counter = convention.requests().where(settings.configured());
     List<String> labels =
@@ -165,24 +169,14 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
                 NAMESPACE_LABELS,
                 List.of(INSTANCE))
             .flatMap(List::stream)
-            .distinct()
             .toList();
-    String query =
-        "count %s (%s)"
-            .formatted(
-                PromQl.by(labels),
-                PromQl.classicOrNative(counter, client.dialect(), PromQl::selector));
-    return client
-        .instant(List.of(counter.metric()), query, now)
-        .map(answer -> byKey(convention, answer))
-        .map(series ->
-            loads.entrySet().stream()
-                .map(load ->
-                    countedBy(
-                        load.getValue(),
-                        perReplica,
-                        series.getOrDefault(load.getKey(), PrometheusAnswer.NONE)))
-                .toList());
+    String counters = PromQl.classicOrNative(counter, client.dialect(), PromQl::selector);
+    String query = "count %s (%s)".formatted(PromQl.by(labels), counters);
+    Map<Key, PrometheusAnswer> series =
+        byKey(convention, client.instant(List.of(counter.metric()), query, now));
+    loads.replaceAll((key, load) ->
+        countedBy(load, perReplica, series.getOrDefault(key, PrometheusAnswer.NONE)));
+    return List.copyOf(loads.values());
   }
 
   private static FoundLoad countedBy(FoundLoad load, boolean perReplica, PrometheusAnswer answer) {
@@ -209,53 +203,45 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
     return pods;
   }
 
-  private Uni<Map<Key, Double>> rates(Convention convention, RateSpans spans, Instant now) {
+  private Map<Key, Double> rates(Convention convention, RateSpans spans, Instant now) {
+    List<String> asked = List.of(convention.requests().metric());
+    Uni<PrometheusAnswer> query =
+        client.inDialect(dialect ->
+            client.instant(asked, rateQuery(convention, new CounterRates(dialect, spans)), now));
+    Map<Key, Double> rates = new HashMap<>();
+    byKey(convention, query)
+        .forEach((key, own) ->
+            PrometheusAnswer.finite(own.series())
+                .forEach(rate -> rates.merge(key, rate, Double::sum)));
+    return rates;
+  }
+
+  /** A queue is listed also if it is idle, but not if it is a stream. */
+  private String rateQuery(Convention convention, CounterRates rates) {
     Selector counter = convention.requests().where(settings.configured());
+    List<String> labels = grouping(convention, rates.dialect());
     boolean repeated = convention.queue().filter(QueueSeries::isOffset).isPresent();
-    return client
-        .inDialect(dialect -> {
-          String rate =
-              Stream.of(SHORT_SECONDS, LONG_SECONDS)
-                  .map(span -> new CounterRates(dialect, spans).of(counter, span))
-                  .map(rates ->
-                      ScrapeTargets.ANY.sumBy(
-                          grouping(convention, dialect),
-                          repeated ? QueueExpressions.onceOf(convention, rates) : rates))
-                  .collect(Collectors.joining(" or "));
-          String idle =
-              convention.queue().isEmpty()
-                  ? ""
-                  : " or 0 * count %s (%s)"
-                      .formatted(
-                          PromQl.by(grouping(convention, dialect)),
-                          PromQl.selector(convention.presence().where(settings.configured())));
-          String streams =
-              convention
-                  .queue()
-                  .flatMap(QueueSeries::stream)
-                  .map(marker ->
-                      " unless on %s %s"
-                          .formatted(
-                              PromQl.labels(grouping(convention, dialect)),
-                              PromQl.selector(marker)))
-                  .orElse("");
-          return client.instant(
-              List.of(counter.metric()),
-              streams.isEmpty() ? rate + idle : "(" + rate + idle + ")" + streams,
-              now);
-        })
-        .map(answer -> {
-          Map<Key, Double> rates = new HashMap<>();
-          byKey(convention, answer)
-              .forEach((key, own) ->
-                  PrometheusAnswer.finite(own.series())
-                      .forEach(rate -> rates.merge(key, rate, Double::sum)));
-          return rates;
-        });
+    String rate =
+        Stream.of(SHORT_SECONDS, LONG_SECONDS)
+            .map(span -> rates.of(counter, span))
+            .map(each -> repeated ? QueueExpressions.onceOf(convention, each) : each)
+            .map(each -> ScrapeTargets.ANY.sumBy(labels, each))
+            .collect(Collectors.joining(" or "));
+    if (convention.queue().isEmpty()) {
+      return rate;
+    }
+    String queues = PromQl.selector(convention.presence().where(settings.configured()));
+    String all = "%s or 0 * count %s (%s)".formatted(rate, PromQl.by(labels), queues);
+    return convention
+        .queue()
+        .flatMap(QueueSeries::stream)
+        .map(PromQl::selector)
+        .map(streams -> "(%s) unless on %s %s".formatted(all, PromQl.labels(labels), streams))
+        .orElse(all);
   }
 
   /** The rhythm is only a remark, so a load is also listed if these queries fail. */
-  private Uni<Map<Key, RateSpans>> rhythms(Convention convention, Instant now) {
+  private Map<Key, RateSpans> rhythms(Convention convention, Instant now) {
     Selector counter = convention.presence().where(settings.configured());
     List<String> asked = List.of(counter.metric());
     RhythmQueries queries =
@@ -263,68 +249,27 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
             expression -> Optional.of(expression.apply(counter)),
             new Grouping(grouping(convention, client.dialect())));
     Map<Key, RateSpans> found = new HashMap<>();
-    return client
-        .instant(asked, queries.first(), now)
-        .call(first -> {
-          Map<TimeGrid, List<Key>> resting = new HashMap<>();
-          byKey(convention, first)
-              .forEach((key, own) ->
-                  RhythmQueries.scrapeSeconds(own)
-                      .ifPresent(seconds -> {
-                        found.put(key, assumed.scrapedEvery(seconds));
-                        if (RhythmQueries.rests(own) && convention.queue().isEmpty()) {
-                          resting
-                              .computeIfAbsent(
-                                  RhythmQueries.secondGrid(assumed.scrapedEvery(seconds), now),
-                                  any -> new ArrayList<>())
-                              .add(key);
-                        }
-                      }));
-          return inTurn(
-              resting.keySet(),
-              grid ->
-                  client
-                      .range(asked, queries.second(), grid)
-                      .invoke(second ->
-                          byKey(convention, second)
-                              .forEach((key, own) -> {
-                                if (resting.getOrDefault(grid, List.of()).contains(key)) {
-                                  found.computeIfPresent(
-                                      key,
-                                      (same, spans) ->
-                                          spans.flushedEvery(
-                                              FlushPeriod.of(own.series(), grid).orElse(0)));
-                                }
-                              })));
-        })
-        .onFailure()
-        .recoverWithItem(PrometheusAnswer.NONE)
-        .replaceWith(found);
-  }
-
-  /** Returns the rates with those of flushed counters read again, in their own rhythm. */
-  private Uni<Map<Key, Double>> withFlushed(
-      Convention convention, Map<Key, Double> rates, Map<Key, RateSpans> rhythms, Instant now) {
-    Map<Key, Double> all = new HashMap<>(rates);
-    return inTurn(
-            rhythms.values().stream().filter(RateSpans::isFlushed).distinct().toList(),
-            spans ->
-                rates(convention, spans, now)
-                    .invoke(again ->
-                        again.forEach((key, rate) -> {
-                          if (spans.equals(rhythms.get(key))) {
-                            all.put(key, rate);
-                          }
-                        })))
-        .replaceWith(all);
-  }
-
-  private static <T> Uni<Void> inTurn(Collection<T> all, Function<T, Uni<?>> query) {
-    Uni<Void> done = Uni.createFrom().voidItem();
-    for (T each : all) {
-      done = done.call(() -> query.apply(each));
-    }
-    return done;
+    Map<TimeGrid, Map<Key, PrometheusAnswer>> counted = new HashMap<>();
+    Function<Uni<PrometheusAnswer>, Map<Key, PrometheusAnswer>> ask =
+        query -> byKey(convention, query.onFailure().recoverWithItem(PrometheusAnswer.NONE));
+    ask.apply(client.instant(asked, queries.first(), now))
+        .forEach((key, first) -> {
+          OptionalInt seconds = RhythmQueries.scrapeSeconds(first);
+          if (seconds.isEmpty()) {
+            return;
+          }
+          RateSpans spans = assumed.scrapedEvery(seconds.getAsInt());
+          if (RhythmQueries.rests(first) && convention.queue().isEmpty()) {
+            TimeGrid grid = RhythmQueries.secondGrid(spans, now);
+            Map<Key, PrometheusAnswer> all =
+                counted.computeIfAbsent(
+                    grid, _ -> ask.apply(client.range(asked, queries.second(), grid)));
+            PrometheusAnswer second = all.getOrDefault(key, PrometheusAnswer.NONE);
+            spans = spans.flushedEvery(FlushPeriod.of(second.series(), grid).orElse(0));
+          }
+          found.put(key, spans);
+        });
+    return found;
   }
 
   private static List<String> grouping(Convention convention, Dialect dialect) {
@@ -334,7 +279,10 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
         .toList();
   }
 
-  private static Map<Key, PrometheusAnswer> byKey(Convention convention, PrometheusAnswer answer) {
+  /** Waits for a query, and returns the answer of each load. */
+  private static Map<Key, PrometheusAnswer> byKey(
+      Convention convention, Uni<PrometheusAnswer> query) {
+    PrometheusAnswer answer = query.await().indefinitely();
     Map<Key, List<SampleSeries>> parts = new HashMap<>();
     for (SampleSeries series : answer.series()) {
       List<LabelMatcher> scope =
@@ -361,44 +309,23 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
       String source, Convention convention, Map<Key, Double> rates, Map<Key, RateSpans> rhythms) {
     Map<String, List<Key>> namesakes =
         rates.keySet().stream().collect(Collectors.groupingBy(Key::name));
-    return rates.entrySet().stream()
-        .collect(
-            Collectors.toMap(
-                Map.Entry::getKey,
-                rate -> {
-                  Key key = rate.getKey();
-                  RateSpans spans = rhythms.get(key);
-                  NamedLoad load = new NamedLoad(source, key.name());
-                  return new FoundLoad(
-                          load,
-                          convention.naming().namespaceLabel().isPresent() ? key.namespace() : "",
-                          key.apartFrom(namesakes.getOrDefault(key.name(), List.of())),
-                          rate.getValue(),
-                          spans == null
-                              ? OptionalInt.empty()
-                              : OptionalInt.of(spans.intervalSeconds()),
-                          convention.queue().isPresent())
-                      .with(
-                          new FoundLoad.Counter(
-                              settings.sources().seesOverload(load),
-                              0,
-                              Set.of(),
-                              settings.sources().firstTokenSeconds(load).isPresent()));
-                }));
-  }
-
-  /** Of several conventions of a source, a plan reads the first. */
-  private static List<FoundLoad> distinct(List<List<FoundLoad>> byConvention) {
-    Map<List<Object>, FoundLoad> loads = new LinkedHashMap<>();
-    byConvention.stream()
-        .flatMap(List::stream)
-        .forEach(found -> loads.putIfAbsent(List.of(found.load(), found.matchers()), found));
-    return loads.values().stream()
-        .sorted(
-            Comparator.comparingDouble(FoundLoad::requestsPerSecond)
-                .reversed()
-                .thenComparing(found -> found.load().text() + found.matchers()))
-        .toList();
+    Map<Key, FoundLoad> loads = new HashMap<>();
+    rates.forEach((key, rate) -> {
+      RateSpans spans = rhythms.get(key);
+      NamedLoad load = new NamedLoad(source, key.name());
+      FoundLoad found =
+          new FoundLoad(
+              load,
+              convention.naming().namespaceLabel().isPresent() ? key.namespace() : "",
+              key.apartFrom(namesakes.getOrDefault(key.name(), List.of())),
+              rate,
+              spans == null ? OptionalInt.empty() : OptionalInt.of(spans.intervalSeconds()),
+              convention.queue().isPresent());
+      boolean seesOverload = settings.sources().seesOverload(load);
+      boolean ofAModel = settings.sources().firstTokenSeconds(load).isPresent();
+      loads.put(key, found.with(new FoundLoad.Counter(seesOverload, 0, Set.of(), ofAModel)));
+    });
+    return loads;
   }
 
   @Override
