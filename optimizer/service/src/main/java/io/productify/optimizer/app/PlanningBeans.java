@@ -90,7 +90,8 @@ class PlanningBeans {
   @Singleton
   MetricsSource metricsSource(Vertx vertx, @Readiness PrometheusReadiness contact, Clock clock) {
     if (config.onlyTestData()) {
-      return new RecordedMetricsSource(PrometheusWiring.recorded(config), clock.instant());
+      return new RecordedMetricsSource(
+          PrometheusWiring.window(config), config.testDataSpeed(), clock.instant());
     }
     return new PrometheusMetricsSource(
         vertx,

@@ -10,7 +10,6 @@ import io.productify.optimizer.adapters.prometheus.settings.ResourceFile;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
-import io.productify.optimizer.adapters.recorded.RecordedSettings;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.source.LoadSources;
 import io.productify.optimizer.plan.demand.DemandModel;
@@ -25,8 +24,6 @@ import java.util.function.Supplier;
 /** Reads the settings of Prometheus and of the load series from the configuration. */
 public final class PrometheusWiring {
 
-  private static final int SECONDS_PER_MINUTE = 60;
-
   private PrometheusWiring() {}
 
   public static PrometheusSettings prometheus(OptimizerConfig config) {
@@ -38,13 +35,6 @@ public final class PrometheusWiring {
             config.prometheusBackgroundTimeoutMs(),
             config.prometheusQueryOffsetSeconds(),
             config.servingCapacity()));
-  }
-
-  public static RecordedSettings recorded(OptimizerConfig config) {
-    return new RecordedSettings(
-        window(config).stepSeconds(),
-        config.trainingWindowMinutes() * SECONDS_PER_MINUTE,
-        config.testDataSpeed());
   }
 
   public static WindowSettings window(OptimizerConfig config) {

@@ -1,5 +1,6 @@
 package io.productify.optimizer.adapters.recorded;
 
+import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.HistorySource;
 import io.productify.optimizer.load.MetricsSource;
@@ -17,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.DoubleUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * Replays recorded loads from the class path as if they happened now.
@@ -33,28 +36,35 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
 
   private static final double LAST_ROW_SECONDS = 60;
 
-  private final RecordedSettings settings;
+  private final WindowSettings window;
+  private final double speed;
   private final Instant start;
   private final Map<String, RecordedLoad> recordings = new LinkedHashMap<>();
 
   /**
    * Loads all recordings, which takes seconds.
    *
+   * @param speed recorded seconds that pass in one second
    * @param start time at which the recordings end and begin again
    */
-  public RecordedMetricsSource(RecordedSettings settings, Instant start) {
-    this.settings = settings;
+  public RecordedMetricsSource(WindowSettings window, double speed, Instant start) {
+    if (!(speed > 0 && speed <= 86_400)) {
+      throw new IllegalArgumentException(
+          "optimizer.test-data-speed must be above 0 and at most 86400, was " + speed);
+    }
+    this.window = window;
+    this.speed = speed;
     this.start = start;
     RECORDINGS.forEach(name -> recordings.put(name, RecordedLoad.load(name)));
   }
 
   @Override
   public CompletionStage<MetricsReading> read(MetricsQuery query) {
-    TimeGrid grid = TimeGrid.endingAt(query.now(), settings.stepSeconds(), settings.points());
+    TimeGrid grid = TimeGrid.endingAt(query.now(), window.stepSeconds(), window.points());
     RecordedLoad recording = recordingOf(query.target());
     Map<Series, double[]> columns = new EnumMap<>(Series.class);
     for (Series series : Series.exported()) {
-      columns.put(series, column(recording, series, grid));
+      columns.put(series, column(grid, at -> recording.value(series, at)));
     }
     Optional<Allocation> allocation =
         query.currentReplicas() == 0
@@ -73,12 +83,9 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
   @Override
   public CompletionStage<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
     RecordedLoad recording = recordingOf(target);
-    double[] rate = new double[grid.length()];
-    double recordedSeconds = grid.stepSeconds() * settings.speed();
-    for (int i = 0; i < rate.length; i++) {
-      double at = position(grid.epochSecondAt(i));
-      rate[i] = recording.mean(Series.REQUEST_RATE, at, recordedSeconds);
-    }
+
+    double recordedSeconds = grid.stepSeconds() * speed;
+    double[] rate = column(grid, at -> recording.mean(Series.REQUEST_RATE, at, recordedSeconds));
     return CompletableFuture.completedFuture(
         new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rate)));
   }
@@ -88,17 +95,16 @@ public final class RecordedMetricsSource implements MetricsSource, HistorySource
     return own == null ? recordings.values().iterator().next() : own;
   }
 
-  private double[] column(RecordedLoad recording, Series series, TimeGrid grid) {
-    double[] column = new double[grid.length()];
-    for (int i = 0; i < column.length; i++) {
-      column[i] = recording.value(series, position(grid.epochSecondAt(i)));
-    }
-    return column;
+  private double[] column(TimeGrid grid, DoubleUnaryOperator atPosition) {
+    return IntStream.range(0, grid.length())
+        .mapToDouble(i -> position(grid.epochSecondAt(i)))
+        .map(atPosition)
+        .toArray();
   }
 
   /** Returns the position of a moment in the recording, seconds; negative before its start. */
   private double position(long epochSecond) {
     double sinceStart = epochSecond - (start.getEpochSecond() + start.getNano() * 1e-9);
-    return sinceStart * settings.speed() - LAST_ROW_SECONDS;
+    return sinceStart * speed - LAST_ROW_SECONDS;
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import io.productify.optimizer.adapters.prometheus.settings.WindowSettings;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
@@ -26,8 +27,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecordedMetricsSourceTest {
 
   private static final Instant START = Instant.ofEpochSecond(1_700_000_040);
-  private static final RecordedMetricsSource MINUTES =
-      new RecordedMetricsSource(new RecordedSettings(60, 2880 * 60, 1), START);
+  private static final RecordedMetricsSource MINUTES = source(60, 2880 * 60, 1);
+
+  private static RecordedMetricsSource source(int step, int seconds, double speed) {
+    return new RecordedMetricsSource(
+        new WindowSettings(step, step, seconds / step, 0), speed, START);
+  }
 
   private static ScalingTarget app(String name) {
     return new ScalingTarget("web", name, "server");
@@ -70,8 +75,7 @@ class RecordedMetricsSourceTest {
   @ParameterizedTest
   @CsvSource({"15, 1, 15", "15, 1, 1", "1, 1440, 1", "1, 60, 2", "15, 0.5, 45"})
   void theWindowChangesContinuously(int step, double speed, int pause) {
-    RecordedMetricsSource source =
-        new RecordedMetricsSource(new RecordedSettings(step, 600 * step, speed), START);
+    RecordedMetricsSource source = source(step, 600 * step, speed);
     Instant now = START.plusSeconds(7);
     for (int call = 0; call < 20; call++) {
       MetricsWindow before = read(source, "bursty", now).window();
@@ -85,17 +89,15 @@ class RecordedMetricsSourceTest {
 
   @Test
   void isTheSameForOneMoment() {
-    RecordedSettings settings = new RecordedSettings(1, 300, 1440);
+
     Instant now = START.plusSeconds(12345);
-    assertThat(rate(read(new RecordedMetricsSource(settings, START), "diurnal", now).window()))
-        .containsExactly(
-            rate(read(new RecordedMetricsSource(settings, START), "diurnal", now).window()));
+    assertThat(rate(read(source(1, 300, 1440), "diurnal", now).window()))
+        .containsExactly(rate(read(source(1, 300, 1440), "diurnal", now).window()));
   }
 
   @Test
   void aDayInAMinuteReturnsAfterTwo() {
-    RecordedMetricsSource source =
-        new RecordedMetricsSource(new RecordedSettings(1, 120, 1440), START);
+    RecordedMetricsSource source = source(1, 120, 1440);
     double[] rate = rate(read(source, "diurnal", START).window());
     assertThat(rate(read(source, "diurnal", START.plusSeconds(120)).window()))
         .containsExactly(rate);
@@ -157,8 +159,7 @@ class RecordedMetricsSourceTest {
   }
 
   private static double[] history(double speed, String app) {
-    RecordedMetricsSource source =
-        new RecordedMetricsSource(new RecordedSettings(15, 14_400, speed), START);
+    RecordedMetricsSource source = source(15, 14_400, speed);
     TimeGrid grid = TimeGrid.endingAt(START, 300, 4032);
     return rate(source.history(app(app), grid).toCompletableFuture().join());
   }
@@ -202,15 +203,12 @@ class RecordedMetricsSourceTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "0  | 60       | 1     | the step of a recorded window must be 1 to 3600, was 0",
-        "15 | 14       | 1     | the recorded window must be one step (15)",
-        "15 | 2678401  | 1     | the recorded window must be one step (15)",
-        "15 | 60       | 0     | speed must be above 0 and at most 86400, was 0.0",
-        "15 | 60       | 86401 | speed must be above 0 and at most 86400, was 86401.0",
-        "15 | 60       | NaN   | speed must be above 0 and at most 86400, was NaN"
+        "0     | speed must be above 0 and at most 86400, was 0.0",
+        "86401 | speed must be above 0 and at most 86400, was 86401.0",
+        "NaN   | speed must be above 0 and at most 86400, was NaN"
       })
-  void refusesSettingsOutOfRange(int step, int window, double speed, String message) {
-    assertThatThrownBy(() -> new RecordedSettings(step, window, speed))
+  void refusesASpeedOutOfRange(double speed, String message) {
+    assertThatThrownBy(() -> source(15, 60, speed))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(message);
   }
