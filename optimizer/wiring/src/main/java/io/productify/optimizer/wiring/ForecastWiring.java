@@ -13,11 +13,11 @@ import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.time.Scheduler;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /** Builds the forecast from its configuration. */
-public final class ForecastWiring {
+public record ForecastWiring(OptimizerConfig config) {
 
   /** Largest number of states. The duration of a fit grows with its square. */
   private static final int MAX_STATES = 100;
@@ -27,12 +27,6 @@ public final class ForecastWiring {
 
   /** The other models take at most half of a core. */
   private static final int REST_PER_FIT = 1;
-
-  private final OptimizerConfig config;
-
-  public ForecastWiring(OptimizerConfig config) {
-    this.config = config;
-  }
 
   public TreeCache.Runner treeFits() {
     // A test clock does not wait for a thread, and its results must be repeatable.
@@ -96,21 +90,14 @@ public final class ForecastWiring {
   }
 
   private static <E extends Enum<E>> E choice(String key, String value, Class<E> type) {
-    return Arrays.stream(type.getEnumConstants())
-        .filter(constant -> name(constant).equals(value.strip()))
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "optimizer.%s must be one of %s, was %s"
-                    .formatted(
-                        key,
-                        Arrays.stream(type.getEnumConstants())
-                            .map(ForecastWiring::name)
-                            .collect(Collectors.joining(", ")),
-                        value)));
-  }
-
-  private static String name(Enum<?> constant) {
-    return constant.name().toLowerCase(Locale.ROOT);
+    List<String> names =
+        Arrays.stream(type.getEnumConstants())
+            .map(one -> one.name().toLowerCase(Locale.ROOT))
+            .toList();
+    if (!names.contains(value.strip())) {
+      throw new IllegalArgumentException(
+          "optimizer.%s must be one of %s, was %s".formatted(key, String.join(", ", names), value));
+    }
+    return type.getEnumConstants()[names.indexOf(value.strip())];
   }
 }

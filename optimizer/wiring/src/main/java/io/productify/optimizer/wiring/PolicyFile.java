@@ -91,14 +91,13 @@ final class PolicyFile {
   }
 
   private static PolicyCatalog book(Map<String, @Nullable Object> root) {
-    root.keySet().stream()
-        .filter(key -> !SECTIONS.contains(key))
-        .findFirst()
-        .ifPresent(key -> {
-          throw invalid(
-              "there is no section %s; there are applications, defaults and templates"
-                  .formatted(key));
-        });
+    for (String key : root.keySet()) {
+      if (!SECTIONS.contains(key)) {
+        throw invalid(
+            "there is no section %s; there are applications, defaults and templates"
+                .formatted(key));
+      }
+    }
     Map<String, Map<String, Object>> templates = new LinkedHashMap<>();
     entries("templates", root.get("templates"))
         .forEach((name, values) -> templates.put(name, section("template " + name, values)));

@@ -41,13 +41,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Builds the stages of planning from the configuration. */
-public final class Wiring {
-
-  private final OptimizerConfig config;
-
-  public Wiring(OptimizerConfig config) {
-    this.config = config;
-  }
+public record Wiring(OptimizerConfig config) {
 
   public PlanningDispatcher.Bounds bounds() {
     return new PlanningDispatcher.Bounds(config.maxQueuedRequests(), config.requestTimeoutMs());

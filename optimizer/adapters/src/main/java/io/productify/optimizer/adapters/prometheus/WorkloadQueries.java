@@ -101,18 +101,18 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
         PromQl.by(
             Naming.withExported(
                 List.of(CLUSTER, NomadSeries.NAMESPACE, name, MetricNames.TASK_GROUP_LABEL)));
-    return (kind == Kind.NOMAD
-            ? Stream.of(readyMetric(kind), MetricNames.ALLOCS_CPU_ALLOCATED)
-            : Stream.of(readyMetric(kind)))
-        .map(metric ->
-            new Selector(metric, scope)
-                .where(
-                    List.of(
-                        kind.isScalable()
-                            ? new LabelMatcher(name, "!=", "")
-                            : equal("owner_kind", kind == Kind.JOB ? "Job" : "DaemonSet"))))
-        .map(series -> "count %s (%s)".formatted(by, PromQl.selector(series)))
-        .collect(Collectors.joining(" or "));
+    LabelMatcher listed =
+        kind.isScalable()
+            ? new LabelMatcher(name, "!=", "")
+            : equal("owner_kind", kind == Kind.JOB ? "Job" : "DaemonSet");
+    UnaryOperator<String> count =
+        metric ->
+            "count %s (%s)"
+                .formatted(by, PromQl.selector(new Selector(metric, scope).where(List.of(listed))));
+    String ready = count.apply(readyMetric(kind));
+    return kind == Kind.NOMAD
+        ? ready + " or " + count.apply(MetricNames.ALLOCS_CPU_ALLOCATED)
+        : ready;
   }
 
   /** Returns the query that lists the pods with their owners. */
@@ -120,12 +120,9 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
     Selector owned =
         new Selector(OWNERS, scope)
             .where(List.of(PromQl.matching("owner_kind", "ReplicaSet|StatefulSet|DaemonSet|Job")));
+    List<String> labels = List.of(NomadSeries.NAMESPACE, "pod", "owner_kind", "owner_name");
     return "count %s (%s)"
-        .formatted(
-            PromQl.by(
-                Naming.withExported(
-                    List.of(NomadSeries.NAMESPACE, "pod", "owner_kind", "owner_name"))),
-            PromQl.selector(owned));
+        .formatted(PromQl.by(Naming.withExported(labels)), PromQl.selector(owned));
   }
 
   /** Reads a series of the pods: its {@code NAMESPACE/NAME}, and the id of its workload. */
@@ -208,40 +205,30 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
 
   /** Returns the query whose answer {@link #specOf} reads. */
   String spec() {
-    return PromQl.together(
-        new TreeMap<>(
-            switch (workload.kind()) {
-              case DEPLOYMENT, STATEFULSET, DAEMONSET, JOB ->
-                  Map.of(
-                      MIN,
-                      ofHpa("spec_min_replicas"),
-                      MAX,
-                      ofHpa("spec_max_replicas"),
-                      CORES,
-                      requested("cpu"),
-                      BYTES,
-                      requested("memory"),
-                      STARTUP,
-                      "max by (pod) (%s) - max by (pod) (%s)"
-                          .formatted(
-                              ofPods("kube_pod_status_ready_time"), ofPods("kube_pod_created")));
-              case NOMAD ->
-                  Map.of(
-                      CORES,
-                      size("alloc_id", "task", own(MetricNames.ALLOCS_CPU_ALLOCATED))
-                          + " / "
-                          + MHZ_PER_CORE,
-                      BYTES,
-                      size("alloc_id", "task", own(MetricNames.ALLOCS_MEMORY_ALLOCATED)));
-              case SWARM ->
-                  Map.of(
-                      CORES,
-                          "%s / %s"
-                              .formatted(
-                                  own("container_spec_cpu_quota"),
-                                  own("container_spec_cpu_period")),
-                      BYTES, "%s > 0".formatted(own("container_spec_memory_limit_bytes")));
-            }));
+    Map<String, String> queries = new TreeMap<>();
+    switch (workload.kind()) {
+      case NOMAD -> {
+        String megahertz = size("alloc_id", "task", own(MetricNames.ALLOCS_CPU_ALLOCATED));
+        queries.put(CORES, megahertz + " / " + MHZ_PER_CORE);
+        queries.put(BYTES, size("alloc_id", "task", own(MetricNames.ALLOCS_MEMORY_ALLOCATED)));
+      }
+      case SWARM -> {
+        queries.put(
+            CORES, own("container_spec_cpu_quota") + " / " + own("container_spec_cpu_period"));
+        queries.put(BYTES, own("container_spec_memory_limit_bytes") + " > 0");
+      }
+      default -> {
+        queries.put(MIN, ofHpa("spec_min_replicas"));
+        queries.put(MAX, ofHpa("spec_max_replicas"));
+        queries.put(CORES, requested("cpu"));
+        queries.put(BYTES, requested("memory"));
+        queries.put(
+            STARTUP,
+            "max by (pod) (%s) - max by (pod) (%s)"
+                .formatted(ofPods("kube_pod_status_ready_time"), ofPods("kube_pod_created")));
+      }
+    }
+    return PromQl.together(queries);
   }
 
   /**
@@ -286,27 +273,20 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
         MEMORY_LIMIT,
         "max by (%s) (%s)".formatted(containers.replicaLabel(), containers.memoryLimits()));
     switch (workload.kind()) {
-      case NOMAD ->
-          queries.put(
-              ON_EACH_NODE,
-              "(%s == %s) == %s"
-                      .formatted(
-                          count("alloc_id", own(MetricNames.ALLOCS_CPU_ALLOCATED)),
-                          count("host", own(MetricNames.ALLOCS_CPU_ALLOCATED)),
-                          count(
-                              "host",
-                              PromQl.selector(
-                                  new Selector(MetricNames.ALLOCS_CPU_ALLOCATED, scope))))
-                  + " > 1");
-      // The name of such a task has the id of its node in place of a slot.
-      case SWARM ->
-          queries.put(
-              ON_EACH_NODE,
-              "count"
-                  + inNamespace(
-                      readyMetric(Kind.SWARM),
-                      PromQl.matching(
-                          "name", PromQl.literal(workload.name()) + "[.][a-z0-9]{25}[.].+")));
+      case NOMAD -> {
+        String own = own(MetricNames.ALLOCS_CPU_ALLOCATED);
+        String all = PromQl.selector(new Selector(MetricNames.ALLOCS_CPU_ALLOCATED, scope));
+        queries.put(
+            ON_EACH_NODE,
+            "(%s == %s) == %s > 1"
+                .formatted(count("alloc_id", own), count("host", own), count("host", all)));
+      }
+      case SWARM -> {
+        // The name of such a task has the id of its node in place of a slot.
+        LabelMatcher global =
+            PromQl.matching("name", PromQl.literal(workload.name()) + "[.][a-z0-9]{25}[.].+");
+        queries.put(ON_EACH_NODE, "count" + inNamespace(readyMetric(Kind.SWARM), global));
+      }
       default -> {
         queries.put(GPUS, requested("nvidia_com_gpu") + " or " + requested("amd_com_gpu"));
         queries.put(MEMORY_PERCENT, memoryTarget("utilization"));

@@ -30,9 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -52,7 +50,7 @@ public record RecordingWriter(
 
   private static final int MAX_CHANGES = 1000;
   private static final Duration WEEK = Duration.ofDays(7);
-  private static final int DIGITS = 5;
+  private static final MathContext DIGITS = new MathContext(5);
 
   /** The bytes of a file, and what they hold. */
   public record Written(byte[] bytes, Summary summary) {}
@@ -94,11 +92,10 @@ public record RecordingWriter(
         segments.newest.map(frame -> frame.request().target()).orElse(newest.target());
     Map<Usage, double[]> week = new EnumMap<>(Usage.class);
     try {
-      prometheus.ifPresent(source ->
-          week.putAll(
-              rounded(
-                  LastWeek.history(
-                      source, target, Orchestrator.ofSource(newest.check().source()), minutes))));
+      Orchestrator orchestrator = Orchestrator.ofSource(newest.check().source());
+      prometheus
+          .map(source -> LastWeek.history(source, target, orchestrator, minutes))
+          .ifPresent(history -> week.putAll(rounded(history)));
     } catch (MetricsUnavailableException | IllegalArgumentException e) {
       remarks.add(
           "Prometheus could not be read, so it has no week for a backtest"
@@ -128,20 +125,18 @@ public record RecordingWriter(
   }
 
   private static Map<Usage, double[]> rounded(UsageHistory history) {
-    return Arrays.stream(Usage.values())
-        .filter(history::has)
-        .collect(
-            Collectors.toMap(
-                Function.identity(),
-                usage ->
-                    Arrays.stream(history.points(usage))
-                        .map(value ->
-                            Double.isNaN(value)
-                                ? value
-                                : BigDecimal.valueOf(value)
-                                    .round(new MathContext(DIGITS))
-                                    .doubleValue())
-                        .toArray()));
+    Map<Usage, double[]> columns = new EnumMap<>(Usage.class);
+    for (Usage usage : Usage.values()) {
+      if (history.has(usage)) {
+        columns.put(
+            usage, Arrays.stream(history.points(usage)).map(RecordingWriter::rounded).toArray());
+      }
+    }
+    return columns;
+  }
+
+  private static double rounded(double value) {
+    return Double.isNaN(value) ? value : BigDecimal.valueOf(value).round(DIGITS).doubleValue();
   }
 
   private List<Summary.Change> changes(ScalingTarget target, Instant until, boolean anonymous) {

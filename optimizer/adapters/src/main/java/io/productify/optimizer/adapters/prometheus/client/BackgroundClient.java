@@ -4,6 +4,7 @@ import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.time.Scheduler;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
@@ -67,6 +68,14 @@ public final class BackgroundClient implements AutoCloseable {
   public Executor patience() {
     return task ->
         (hasBacklog() ? (Executor) Runnable::run : scheduler().after(limitOfPlans)).execute(task);
+  }
+
+  /** Ends with a read that is under way, or after a time; the read then goes on. Never fails. */
+  public Uni<Void> awaited(CompletableFuture<Void> read, Duration patience) {
+    return Uni.createFrom()
+        .completionStage(scheduler().within(patience, read.copy()))
+        .onFailure()
+        .recoverWithNull();
   }
 
   public Scheduler scheduler() {

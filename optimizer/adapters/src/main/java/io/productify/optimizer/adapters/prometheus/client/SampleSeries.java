@@ -6,11 +6,13 @@ import io.productify.optimizer.load.source.LabelMatcher;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * The samples of one series from Prometheus, in any order and at any distance.
@@ -94,9 +96,13 @@ public record SampleSeries(Map<String, String> labels, double[] epochSeconds, do
     boolean[] gap = new boolean[grid.length()];
     for (SampleSeries part : parts) {
       double[] column = part.onto(grid);
-      int first = firstSample(column);
-      int last = lastSample(column) + LOOK_BACK_SECONDS / grid.stepSeconds();
-      for (int i = first; i <= Math.min(last, column.length - 1); i++) {
+      IntSummaryStatistics known =
+          IntStream.range(0, column.length)
+              .filter(i -> !Double.isNaN(column[i]))
+              .summaryStatistics();
+      int last =
+          Math.min(known.getMax() + LOOK_BACK_SECONDS / grid.stepSeconds(), column.length - 1);
+      for (int i = known.getMin(); i <= last; i++) {
         gap[i] |= Double.isNaN(column[i]);
         if (!Double.isNaN(column[i])) {
           sum[i] = Double.isNaN(sum[i]) ? column[i] : sum[i] + column[i];
@@ -112,23 +118,6 @@ public record SampleSeries(Map<String, String> labels, double[] epochSeconds, do
       }
     }
     return sum;
-  }
-
-  /** Returns the index of the first sample, or the length where there is none. */
-  private static int firstSample(double[] column) {
-    int i = 0;
-    while (i < column.length && Double.isNaN(column[i])) {
-      i++;
-    }
-    return i;
-  }
-
-  private static int lastSample(double[] column) {
-    int i = column.length - 1;
-    while (i >= 0 && Double.isNaN(column[i])) {
-      i--;
-    }
-    return i;
   }
 
   public static double[] merged(

@@ -14,6 +14,7 @@ import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.LoadSource.Convention;
+import io.productify.optimizer.load.source.Naming;
 import io.productify.optimizer.load.source.Selector;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,6 +24,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -68,26 +70,24 @@ public record ConventionSearch(SourceQueries load, List<SourceSeries> candidates
    */
   public static ConventionSearch of(SourceQueries load) {
     Identity identity = load.target().identity();
-    Stream<SourceSeries> renamed =
-        load.source().conventions().stream()
-            .filter(any -> !identity.namespace().isEmpty())
-            .flatMap(each -> each.naming().withExportedNamespace().map(each::with).stream())
-            .flatMap(load::series);
-    Stream<SourceSeries> nearby =
-        load.source().conventions().stream()
-            .filter(each -> each.queue().isPresent() && !identity.namespace().isEmpty())
-            .flatMap(each -> each.naming().inItsNamespace().map(each::with).stream())
-            .flatMap(load::series);
-    return new ConventionSearch(
-        load,
-        Stream.of(nearby, load.candidates().stream(), renamed)
-            .flatMap(Function.identity())
-            .sorted(
-                Comparator.comparing((SourceSeries each) ->
-                    identity.matchers().stream()
-                        .map(LabelMatcher::label)
-                        .noneMatch(each.statusLabels()::contains)))
-            .toList());
+    List<SourceSeries> candidates = new ArrayList<>(load.candidates());
+    if (!identity.namespace().isEmpty()) {
+      candidates.addAll(
+          0, variants(load, each -> each.queue().flatMap(_ -> each.naming().inItsNamespace())));
+      candidates.addAll(variants(load, each -> each.naming().withExportedNamespace()));
+    }
+    List<String> selected = identity.matchers().stream().map(LabelMatcher::label).toList();
+    candidates.sort(
+        Comparator.comparing(each -> Collections.disjoint(selected, each.statusLabels())));
+    return new ConventionSearch(load, candidates);
+  }
+
+  private static List<SourceSeries> variants(
+      SourceQueries load, Function<Convention, Optional<Naming>> naming) {
+    return load.source().conventions().stream()
+        .flatMap(each -> naming.apply(each).map(each::with).stream())
+        .flatMap(load::series)
+        .toList();
   }
 
   /** Returns the queries for one moment, which tell the replicas or proxies apart. */

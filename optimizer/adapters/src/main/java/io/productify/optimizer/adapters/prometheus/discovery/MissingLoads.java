@@ -3,6 +3,7 @@ package io.productify.optimizer.adapters.prometheus.discovery;
 import io.productify.control.NearestName;
 import io.productify.optimizer.adapters.prometheus.client.BackgroundClient;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.promql.ScrapeTargets;
 import io.productify.optimizer.adapters.prometheus.queries.DefaultSeriesQueries;
@@ -18,6 +19,7 @@ import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.Selector;
 import io.smallrye.mutiny.Uni;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,7 +28,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Looks for the cause of a missing load, at most every few minutes for each application: a misspelt
@@ -90,10 +91,7 @@ public final class MissingLoads {
             .invoke(cause -> found.put(app, cause, expiry))
             .replaceWithVoid()
             .subscribeAsCompletionStage();
-    return Uni.createFrom()
-        .completionStage(background.scheduler().within(settings.patience(), done.copy()))
-        .onFailure()
-        .recoverWithNull();
+    return background.awaited(done, settings.patience());
   }
 
   private Uni<List<LabelMatcher>> requestMatchers(QueryApi client, LoadQueries load, Instant now) {
@@ -148,19 +146,15 @@ public final class MissingLoads {
     String typed = source.target().identity().loadOrDefault().name();
     return client
         .instant(load.counterNames(), named, now)
-        .map(answer ->
-            IntStream.range(0, candidates.size())
-                .boxed()
-                .flatMap(i ->
-                    answer.series(NAMES + i).stream()
-                        .flatMap(one ->
-                            candidates
-                                .get(i)
-                                .convention()
-                                .naming()
-                                .nameIn(one.label(candidates.get(i).nameLabel()))
-                                .stream()))
-                .toList())
-        .map(names -> NearestName.of(typed, names).filter(name -> !names.contains(typed)));
+        .map(answer -> {
+          List<String> names = new ArrayList<>();
+          for (int i = 0; i < candidates.size(); i++) {
+            SourceSeries each = candidates.get(i);
+            for (SampleSeries one : answer.series(NAMES + i)) {
+              each.convention().naming().nameIn(one.label(each.nameLabel())).ifPresent(names::add);
+            }
+          }
+          return NearestName.of(typed, names).filter(name -> !names.contains(typed));
+        });
   }
 }

@@ -5,6 +5,7 @@ import io.productify.optimizer.adapters.prometheus.promql.CounterRates;
 import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,16 +48,13 @@ public final class SteadyFirst {
                   .toList();
           return marked.isEmpty()
               ? Uni.createFrom().item(answers)
-              : inFull
-                  .apply(marked)
-                  .map(again ->
-                      IntStream.range(0, loads.size())
-                          .mapToObj(i ->
-                              isMarked(answers.get(i))
-                                  ? again.get(marked.indexOf(loads.get(i)))
-                                  : answers.get(i))
-                          .toList());
+              : inFull.apply(marked).map(again -> replaced(answers, again.iterator()));
         });
+  }
+
+  private static List<Optional<PrometheusAnswer>> replaced(
+      List<Optional<PrometheusAnswer>> answers, Iterator<Optional<PrometheusAnswer>> again) {
+    return answers.stream().map(own -> isMarked(own) ? again.next() : own).toList();
   }
 
   private static boolean isMarked(Optional<PrometheusAnswer> answer) {

@@ -44,12 +44,7 @@ final class BackgroundParts {
       Load load, TimeGrid older, int points, BiFunction<QueryApi, TimeGrid, Uni<?>> readPart) {
     boolean waits = !background.hasBacklog();
     CompletableFuture<Void> started = read(load, older, Math.min(PART_POINTS, points), readPart);
-    return waits
-        ? Uni.createFrom()
-            .completionStage(background.scheduler().within(patience, started.copy()))
-            .onFailure()
-            .recoverWithNull()
-        : Uni.createFrom().voidItem();
+    return waits ? background.awaited(started, patience) : Uni.createFrom().voidItem();
   }
 
   private CompletableFuture<Void> read(

@@ -37,6 +37,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -195,15 +196,12 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     long before = answers.get();
     Instant end = Instant.ofEpochSecond(batch.get(0).window().endEpochSecond());
     List<Load> loads = batch.stream().map(Question::load).toList();
+    Supplier<Uni<?>> ping =
+        () -> counted(client.ping(loads.get(0).queries(client.dialect()).counterNames(), end));
     Uni<Batches.Read<Result>> read =
         ofBatches
             .run(() ->
-                (failing
-                        ? counted(
-                                client.ping(
-                                    loads.get(0).queries(client.dialect()).counterNames(), end))
-                            .replaceWithVoid()
-                        : Uni.createFrom().voidItem())
+                (failing ? ping.get() : Uni.createFrom().voidItem())
                     .chain(() -> client.inDialect(dialect -> ask(batch, dialect))))
             .invoke(() -> onRead.accept(loads, end))
             .map(Batches.Read.Answered::new);
@@ -261,12 +259,11 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     List<Load> loads = sampled.loads();
     List<Uni<List<Optional<PrometheusAnswer>>>> parts = new ArrayList<>();
     boolean cpu = loads.get(0).target().isCpu();
+    ReplicaReader replicas = windows.replicas();
     parts.add(
         window(sampled, tail)
-            .call(answers ->
-                windows
-                    .replicas()
-                    .readSizes(client, cpu ? withSeries(loads, answers) : List.of(), tail)));
+            .call(
+                own -> replicas.readSizes(client, cpu ? withSeries(loads, own) : List.of(), tail)));
     spans.forEach(span -> parts.addAll(outcomes(sampled, span, tail)));
     return Uni.join()
         .all(parts)
