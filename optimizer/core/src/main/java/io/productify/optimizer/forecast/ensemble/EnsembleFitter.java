@@ -7,7 +7,6 @@ import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.Scale;
 import io.productify.optimizer.forecast.sarimax.SarimaxFit;
 import io.productify.optimizer.forecast.sarimax.SarimaxFitter;
-import io.productify.optimizer.forecast.sarimax.SarimaxParameters;
 import io.productify.optimizer.forecast.season.ProfileFitter;
 import io.productify.optimizer.forecast.season.SeasonalProfile;
 import io.productify.optimizer.forecast.trees.TreeModel;
@@ -138,13 +137,9 @@ public final class EnsembleFitter {
    */
   private Optional<SarimaxFit> fit(
       double[] series, double[][] regressors, Optional<SarimaxFit> before, boolean everywhere) {
-    if (before.isEmpty()) {
-      return sarimax.fit(series, regressors);
-    }
-    SarimaxParameters known = before.get().parameters();
-    return everywhere
-        ? sarimax.fitAnew(series, regressors, known)
-        : sarimax.fit(series, regressors, known);
+    return before.isEmpty()
+        ? sarimax.fit(series, regressors)
+        : sarimax.refit(series, regressors, before.get().parameters(), everywhere);
   }
 
   private static Function<LoadView, double[]> profilePattern(double coefficient) {

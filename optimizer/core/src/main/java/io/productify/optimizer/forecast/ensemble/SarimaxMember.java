@@ -30,7 +30,7 @@ record SarimaxMember(
     double[][] forecasts = origins.due(known);
     double[][] means =
         new RollingForecast(model, origins.horizons())
-            .means(around, regressors.apply(view), origins.first(), 1);
+            .means(around, regressors.apply(view), origins.first());
     for (int row = 0; row < origins.count(); row++) {
       for (int h = 0; h < origins.horizons().length; h++) {
         forecasts[h][row] += means[row][h];

@@ -1,5 +1,6 @@
 package io.productify.optimizer.forecast.sarimax;
 
+import java.util.Arrays;
 import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.exception.MathIllegalStateException;
 import org.apache.commons.math3.optim.InitialGuess;
@@ -15,9 +16,10 @@ import org.apache.commons.math3.optim.univariate.UnivariateObjectiveFunction;
 import org.apache.commons.math3.optim.univariate.UnivariatePointValuePair;
 
 /**
- * Maximises a function in a box without derivatives. It keeps the best point, so that there is a
- * result even if the optimizer gives up. Powell (2009), The BOBYQA algorithm for bound constrained
- * optimization without derivatives; Brent (1973) in one dimension. Not thread-safe.
+ * Maximises a function in the box from -1 to 1 without derivatives. It keeps the best point, so
+ * that there is a result even if the optimizer gives up. Powell (2009), The BOBYQA algorithm for
+ * bound constrained optimization without derivatives; Brent (1973) in one dimension. Not
+ * thread-safe.
  */
 final class BoxSearch {
 
@@ -41,8 +43,7 @@ final class BoxSearch {
   record Allowance(int climb, long total) {}
 
   private final ToDoubleFunction<double[]> function;
-  private final double[] lower;
-  private final double[] upper;
+
   private final int allowance;
   private final long total;
   private double[] best;
@@ -50,14 +51,12 @@ final class BoxSearch {
   private int evaluations;
   private boolean converged;
 
-  BoxSearch(
-      ToDoubleFunction<double[]> function, double[] lower, double[] upper, Allowance allowed) {
+  BoxSearch(ToDoubleFunction<double[]> function, int dimension, Allowance allowed) {
     this.function = function;
-    this.lower = lower;
-    this.upper = upper;
+
     this.allowance = allowed.climb();
     this.total = allowed.total();
-    best = new double[lower.length];
+    best = new double[dimension];
   }
 
   /**
@@ -101,10 +100,10 @@ final class BoxSearch {
 
   private Top climbBox(double[] start, double radius, double precision) {
     int n = start.length;
-    double[] inside = start.clone();
-    for (int i = 0; i < n; i++) {
-      inside[i] = Math.max(lower[i], Math.min(upper[i], inside[i]));
-    }
+    double[] inside = Arrays.stream(start).map(x -> Math.clamp(x, -1, 1)).toArray();
+    double[] upper = new double[n];
+    Arrays.fill(upper, 1);
+
     PointValuePair top =
         new BOBYQAOptimizer(2 * n + 1, radius, precision)
             .optimize(
@@ -112,13 +111,13 @@ final class BoxSearch {
                 new ObjectiveFunction(this::evaluate),
                 GoalType.MAXIMIZE,
                 new InitialGuess(inside),
-                new SimpleBounds(lower, upper));
+                new SimpleBounds(LagPolynomial.negated(upper), upper));
     return new Top(top.getPoint(), top.getValue());
   }
 
   private Top climbLine(double start, double radius, double precision) {
-    double from = Math.max(lower[0], start - radius);
-    double to = Math.min(upper[0], start + radius);
+    double from = Math.max(-1, start - radius);
+    double to = Math.min(1, start + radius);
     evaluate(new double[] {from});
     evaluate(new double[] {to});
     UnivariatePointValuePair top =
@@ -134,11 +133,6 @@ final class BoxSearch {
   /** Returns the best point seen. */
   double[] best() {
     return best.clone();
-  }
-
-  /** Returns the value at the best point; minus infinity if no value was defined. */
-  double bestValue() {
-    return bestValue;
   }
 
   /** Returns the evaluations so far. */

@@ -15,6 +15,11 @@ abstract sealed class Innovations permits FirstOrderInnovations, GeneralInnovati
   final SarimaxOrder order;
   final double[] series;
   final int counted;
+
+  /**
+   * The sum of ln F over the counted observations, F in units of the innovation variance; {@code
+   * NaN} where an F is not positive.
+   */
   double logDeterminant;
 
   Innovations(SarimaxOrder order, double[] series) {
@@ -48,14 +53,6 @@ abstract sealed class Innovations permits FirstOrderInnovations, GeneralInnovati
    * @param priorVariance of each state before the first period, in units of the innovation variance
    */
   abstract void gains(double[] longAr, double[] longMa, double priorVariance);
-
-  /**
-   * Returns the sum of ln F over the counted observations, F in units of the innovation variance;
-   * {@code NaN} where an F is not positive.
-   */
-  double logDeterminant() {
-    return logDeterminant;
-  }
 
   /**
    * Filters a series with the gains last computed.

@@ -1,8 +1,10 @@
 package io.productify.optimizer.forecast.sarimax;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import org.apache.commons.math3.random.HaltonSequenceGenerator;
 import org.apache.commons.math3.util.MathArrays;
 
 /**
@@ -95,56 +97,30 @@ final class MultiStart {
     return points;
   }
 
-  /**
-   * Returns the best starts with a minimum distance from each other.
-   *
-   * @param tail coordinates after the ARMA parameters in a point of the search
-   */
-  List<double[]> bestStarts(BoxSearch search, int dimension, double... tail) {
+  /** Returns the best starts with a minimum distance from each other. */
+  private static List<double[]> bestStarts(BoxSearch search, int dimension) {
     List<BoxSearch.Top> seen = new ArrayList<>();
     for (double[] point : starts(dimension)) {
-      double[] full = MathArrays.concatenate(point, tail);
-      seen.add(new BoxSearch.Top(full, search.evaluate(full)));
+      seen.add(new BoxSearch.Top(point, search.evaluate(point)));
     }
     seen.sort(Comparator.comparingDouble(BoxSearch.Top::value).reversed());
     List<double[]> chosen = new ArrayList<>();
     for (BoxSearch.Top candidate : seen) {
       if (chosen.size() < CLIMBS[Math.min(dimension, CLIMBS.length - 1)]
-          && apart(candidate.point(), chosen)) {
+          && chosen.stream()
+              .allMatch(other -> MathArrays.distanceInf(candidate.point(), other) >= APART)) {
         chosen.add(candidate.point());
       }
     }
     return chosen;
   }
 
-  private static boolean apart(double[] point, List<double[]> chosen) {
-    for (double[] other : chosen) {
-      double distance = 0;
-      for (int i = 0; i < point.length; i++) {
-        distance = Math.max(distance, Math.abs(point[i] - other[i]));
-      }
-      if (distance < APART) {
-        return false;
-      }
-    }
-    return true;
-  }
-
   private static List<double[]> starts(int dimension) {
     return switch (dimension) {
-      case 0 -> List.of(new double[0]);
-      case 1 -> line();
+      case 1 -> Arrays.stream(LINE).mapToObj(x -> new double[] {x}).toList();
       case 2 -> grid();
       default -> halton(dimension);
     };
-  }
-
-  private static List<double[]> line() {
-    List<double[]> points = new ArrayList<>();
-    for (double x : LINE) {
-      points.add(new double[] {x});
-    }
-    return points;
   }
 
   private static List<double[]> grid() {
@@ -160,23 +136,13 @@ final class MultiStart {
   private static List<double[]> halton(int dimension) {
     List<double[]> points = new ArrayList<>();
     points.add(new double[dimension]);
+    HaltonSequenceGenerator halton = new HaltonSequenceGenerator(PRIMES.length, PRIMES, null);
     for (int i = 1; i < FOR_EACH_DIMENSION * dimension; i++) {
+      double[] even = halton.skipTo(i);
       double[] point = new double[dimension];
-      for (int j = 0; j < dimension; j++) {
-        point[j] = Math.sin(Math.PI * REACH * (radicalInverse(i, PRIMES[j % PRIMES.length]) - 0.5));
-      }
+      Arrays.setAll(point, j -> Math.sin(Math.PI * REACH * (even[j % even.length] - 0.5)));
       points.add(point);
     }
     return points;
-  }
-
-  private static double radicalInverse(int index, int base) {
-    double value = 0;
-    double digit = 1.0 / base;
-    for (int rest = index; rest > 0; rest /= base) {
-      value += digit * (rest % base);
-      digit /= base;
-    }
-    return value;
   }
 }

@@ -114,7 +114,7 @@ public final class OrderSelection {
     SarimaxFit fit = attempt.fit.get();
     double[][] forecasts =
         new RollingForecast(fit.model(), trial.horizons())
-            .means(scaled, NO_REGRESSORS, trial.fitted() - 1, 1);
+            .means(scaled, NO_REGRESSORS, trial.fitted() - 1);
     OrderScore.Figures figures =
         new OrderScore.Figures(
             criteria(fit, scaled, leftOut), fit.converged(), trial.error(forecasts));

@@ -27,7 +27,7 @@ public record OrderTrial(double[] requestsPerSecond, Scale scale, double holdout
     if (!(holdout > 0 && holdout < 1)) {
       throw new IllegalArgumentException("holdout must be above 0 and below 1, was " + holdout);
     }
-    requireAscending(horizons);
+    RollingForecast.requireAscending(horizons);
     int fitted = fitted(requestsPerSecond.length, holdout);
     requireEnough(requestsPerSecond, fitted, horizons);
     double unit = unit(requestsPerSecond, fitted);
@@ -43,20 +43,6 @@ public record OrderTrial(double[] requestsPerSecond, Scale scale, double holdout
       if (rate < 0 || Double.isInfinite(rate)) {
         throw new IllegalArgumentException("rates must be finite and at least 0, had " + rate);
       }
-    }
-  }
-
-  private static void requireAscending(int[] horizons) {
-    if (horizons.length == 0) {
-      throw new IllegalArgumentException("horizons must be at least 1, were none");
-    }
-    int previous = 0;
-    for (int horizon : horizons) {
-      if (horizon <= previous) {
-        throw new IllegalArgumentException(
-            "horizons must ascend from at least 1, had %d after %d".formatted(horizon, previous));
-      }
-      previous = horizon;
     }
   }
 

@@ -1,5 +1,7 @@
 package io.productify.optimizer.forecast.sarimax;
 
+import java.util.Arrays;
+
 /**
  * The likelihood as a function of the ARMA parameters alone: the regression coefficients and the
  * constant are the generalised least squares ones at each point, and the variance is the mean of
@@ -20,7 +22,7 @@ final class ProfileLikelihood {
   private static final double RIDGE = 1e-6;
 
   /** The innovation variance never falls below this, in squared units of the scaled series. */
-  static final double VARIANCE_FLOOR = 1e-10;
+  private static final double VARIANCE_FLOOR = 1e-10;
 
   private final Innovations innovations;
   private final double[] series;
@@ -167,9 +169,7 @@ final class ProfileLikelihood {
 
   /** Returns a coefficient for each column at the last point. */
   double[] beta() {
-    double[] beta = new double[columns.length];
-    System.arraycopy(coefficients, 0, beta, 0, beta.length);
-    return beta;
+    return Arrays.copyOf(coefficients, columns.length);
   }
 
   /** Returns the constant at the last point, 0 where the order has none. */

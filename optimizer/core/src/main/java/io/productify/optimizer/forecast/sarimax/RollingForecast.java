@@ -19,6 +19,17 @@ public final class RollingForecast {
   public RollingForecast(SarimaxModel model, int[] horizons) {
     this.model = model;
     this.horizons = horizons.clone();
+    requireAscending(horizons);
+    StateSpace space = model.stateSpace();
+    weights = new double[horizons.length][space.states()];
+    offsets = new double[horizons.length];
+    prepare(space, horizons[horizons.length - 1]);
+  }
+
+  static void requireAscending(int[] horizons) {
+    if (horizons.length == 0) {
+      throw new IllegalArgumentException("horizons must be at least 1, were none");
+    }
     int previous = 0;
     for (int horizon : horizons) {
       if (horizon <= previous) {
@@ -27,10 +38,6 @@ public final class RollingForecast {
       }
       previous = horizon;
     }
-    StateSpace space = model.stateSpace();
-    weights = new double[horizons.length][space.states()];
-    offsets = new double[horizons.length];
-    prepare(space, previous);
   }
 
   /** Computes Z T^(h-1) column by column, as the response to each unit vector of the state. */
@@ -66,36 +73,27 @@ public final class RollingForecast {
   }
 
   /**
-   * Returns the forecast means from the origins {@code first, first + stride, ...} below the length
-   * of the series. The forecast from origin i knows the observations 0 to i, i included; its mean
-   * at horizon h is that of period i + h.
+   * Returns the forecast means from each period of the series, beginning with {@code first}. The
+   * forecast from origin i knows the observations 0 to i, i included; its mean at horizon h is that
+   * of period i + h.
    *
    * @param y one value a period, {@code NaN} where missing
    * @param columns the regressors, {@code [column][period]}, as far as the last origin plus the
    *     largest horizon
    * @param first origin, at least 0
-   * @param stride between origins, at least 1
    * @return means, {@code [origin][horizon]}, units of the series
-   * @throws IllegalArgumentException if an argument is out of its range
+   * @throws IllegalArgumentException if the regressors are missing, too short or not finite
    */
-  public double[][] means(double[] y, double[][] columns, int first, int stride) {
-    if (first < 0 || stride < 1) {
-      throw new IllegalArgumentException(
-          "first must be at least 0 and stride at least 1, were %d and %d"
-              .formatted(first, stride));
-    }
-    int origins = first >= y.length ? 0 : (y.length - 1 - first) / stride + 1;
-    int needed =
-        origins == 0 || horizons.length == 0
-            ? 0
-            : first + (origins - 1) * stride + horizons[horizons.length - 1] + 1;
-    Regression.requireCovering(columns, needed);
+  public double[][] means(double[] y, double[][] columns, int first) {
+    int origins = Math.max(0, y.length - first);
+    Regression.requireCovering(
+        columns, origins == 0 ? 0 : y.length + horizons[horizons.length - 1]);
     double[] beta = model.parameters().beta();
     double[] disturbance = Regression.subtract(y, columns, beta);
     double[][] states = states(disturbance);
     double[][] means = new double[origins][horizons.length];
     for (int row = 0; row < origins; row++) {
-      int origin = first + row * stride;
+      int origin = first + row;
       fill(states, origin, means[row]);
       addRegression(means[row], columns, beta, origin);
     }

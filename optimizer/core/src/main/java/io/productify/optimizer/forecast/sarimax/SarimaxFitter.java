@@ -1,6 +1,5 @@
 package io.productify.optimizer.forecast.sarimax;
 
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -16,15 +15,13 @@ import java.util.Optional;
  * that a fit does not depend on the units of the series. The reported likelihood has the absolute
  * prior variance {@link SarimaxModel#PRIOR_VARIANCE}, like statsmodels. The two disagree if the
  * innovations are about 1000 or larger, because the prior then pulls the level towards zero, or if
- * they are so small that rounding matters. {@link #withReportedDeciding} maximises the reported
- * likelihood, for comparisons with statsmodels.
+ * they are so small that rounding matters.
  *
  * <p>Immutable and thread-safe.
  */
 public final class SarimaxFitter {
 
   private static final double SEARCH_PRIOR = 1e6;
-  private static final double DISAGREEMENT = 0.02;
 
   private static final int ALLOWANCE_FOR_EACH_DIMENSION = 150;
   private static final int LEAST_EVALUATIONS = 30;
@@ -35,25 +32,20 @@ public final class SarimaxFitter {
   private final SarimaxOrder order;
   private final PolynomialBox box;
   private final MultiStart starts;
-  private final boolean reportedDecides;
+
   private final double work;
 
   /** Creates a fitter for one order. */
   public SarimaxFitter(SarimaxOrder order) {
-    this(order, false, Double.POSITIVE_INFINITY);
+    this(order, Double.POSITIVE_INFINITY);
   }
 
-  private SarimaxFitter(SarimaxOrder order, boolean reportedDecides, double work) {
+  private SarimaxFitter(SarimaxOrder order, double work) {
     this.order = order;
-    this.reportedDecides = reportedDecides;
+
     this.work = work;
     box = new PolynomialBox(order);
     starts = new MultiStart(order);
-  }
-
-  /** Returns a fitter of the same order that maximises the reported likelihood. */
-  public SarimaxFitter withReportedDeciding() {
-    return new SarimaxFitter(order, true, work);
   }
 
   /**
@@ -66,7 +58,7 @@ public final class SarimaxFitter {
    *     beyond the first order. At least {@value #LEAST_EVALUATIONS} evaluations are made.
    */
   public SarimaxFitter within(double multiplications) {
-    return new SarimaxFitter(order, reportedDecides, multiplications);
+    return new SarimaxFitter(order, multiplications);
   }
 
   private BoxSearch.Allowance allowance(int dimension, int points) {
@@ -86,50 +78,20 @@ public final class SarimaxFitter {
    * @throws IllegalArgumentException if a column is too short or not finite
    */
   public Optional<SarimaxFit> fit(double[] y, double[][] columns) {
-    return fit(new Attempt(y, columns), Optional.empty(), true);
+    return new Attempt(y, columns).run(Optional.empty(), true);
   }
 
   /**
-   * Fits a series, searching near the parameters of an earlier fit.
+   * Fits a series as {@link #fit} does, but begins at the parameters of an earlier fit. They stay
+   * if the search finds no better ones within its limit of work.
    *
-   * @param y one value a period, {@code NaN} where missing
-   * @param columns regressors, {@code [column][period]}, at least as long as y; empty for none
-   * @param start parameters of the same order
-   * @return empty if the observations that the likelihood counts are fewer than the parameters
-   * @throws IllegalArgumentException if a column is too short or not finite, or the parameters are
-   *     of another order
+   * @param everywhere whether to search far from them, too
+   * @throws IllegalArgumentException if the parameters are of another order
    */
-  public Optional<SarimaxFit> fit(double[] y, double[][] columns, SarimaxParameters start) {
-    return fit(new Attempt(y, columns), pointOf(start), false);
-  }
-
-  /**
-   * Fits a series, searching everywhere. The parameters of the earlier fit stay if the search finds
-   * no better ones within its limit of work.
-   *
-   * @param y one value a period, {@code NaN} where missing
-   * @param columns regressors, {@code [column][period]}, at least as long as y; empty for none
-   * @param known parameters of the same order
-   * @return empty if the observations that the likelihood counts are fewer than the parameters
-   * @throws IllegalArgumentException if a column is too short or not finite, or the parameters are
-   *     of another order
-   */
-  public Optional<SarimaxFit> fitAnew(double[] y, double[][] columns, SarimaxParameters known) {
-    return fit(new Attempt(y, columns), pointOf(known), true);
-  }
-
-  private Optional<double[]> pointOf(SarimaxParameters parameters) {
-    parameters.requireFor(order);
-    return Optional.of(box.pointOf(parameters));
-  }
-
-  /**
-   * @param known the point of an earlier fit, where the search starts
-   * @param everywhere whether to look at other places too
-   */
-  private static Optional<SarimaxFit> fit(
-      Attempt attempt, Optional<double[]> known, boolean everywhere) {
-    return attempt.enough() ? attempt.run(known, everywhere) : Optional.empty();
+  public Optional<SarimaxFit> refit(
+      double[] y, double[][] columns, SarimaxParameters known, boolean everywhere) {
+    known.requireFor(order);
+    return new Attempt(y, columns).run(Optional.of(box.pointOf(known)), everywhere);
   }
 
   /** The fit of one series. */
@@ -150,24 +112,18 @@ public final class SarimaxFitter {
       profile = new ProfileLikelihood(order, scaled.centred(), scaled.columns());
     }
 
-    boolean enough() {
-      return profile.counted() >= order.parameters(columns.length);
-    }
-
     Optional<SarimaxFit> run(Optional<double[]> known, boolean everywhere) {
+      if (profile.counted() < order.parameters(columns.length)) {
+        return Optional.empty();
+      }
       double[] point = search(known, everywhere);
       double value = profiledValue(point);
       if (value == Double.NEGATIVE_INFINITY) {
         return Optional.empty();
       }
-      SarimaxParameters parameters = parameters(point, profile, profile.variance());
+      SarimaxParameters parameters = parameters(point);
       double expected = value - profile.counted() * Math.log(scaled.unit());
-      if (reportedDecides) {
-        double reported = new SarimaxModel(order, parameters).logLikelihood(y, columns);
-        if (!(Math.abs(reported - expected) <= DISAGREEMENT)) {
-          parameters = climbReported(point, parameters, reported);
-        }
-      }
+
       return Optional.of(describe(new SarimaxModel(order, parameters), expected));
     }
 
@@ -178,9 +134,7 @@ public final class SarimaxFitter {
 
     private double[] search(Optional<double[]> known, boolean everywhere) {
       int n = box.dimension();
-      double[] lower = filled(n, -1);
-      double[] upper = filled(n, 1);
-      BoxSearch search = new BoxSearch(this::profiledValue, lower, upper, allowance(n, y.length));
+      BoxSearch search = new BoxSearch(this::profiledValue, n, allowance(n, y.length));
       if (n == 0) {
         return new double[0];
       }
@@ -190,67 +144,25 @@ public final class SarimaxFitter {
       } else {
         search.climb(known.orElseThrow(), MultiStart.RADIUS / 4, MultiStart.PRECISION);
       }
-      evaluations += search.evaluations();
+      evaluations = search.evaluations();
       converged = search.converged();
       return search.best();
     }
 
-    private SarimaxParameters parameters(
-        double[] point, ProfileLikelihood at, double scaledVariance) {
+    private SarimaxParameters parameters(double[] point) {
       double unit = scaled.unit();
-      double[] beta = at.beta();
+      double[] beta = profile.beta();
       for (int j = 0; j < beta.length; j++) {
         beta[j] *= unit / scaled.columnUnits()[j];
       }
       return new SarimaxParameters(
-          at.constant() * unit,
+          profile.constant() * unit,
           beta,
           box.ar(point),
           box.ma(point),
           box.seasonalAr(point),
           box.seasonalMa(point),
-          Math.max(Double.MIN_NORMAL, scaledVariance * unit * unit));
-    }
-
-    /** Maximises the reported likelihood over the ARMA parameters and the log of the variance. */
-    private SarimaxParameters climbReported(
-        double[] point, SarimaxParameters found, double reported) {
-      ProfileLikelihood absolute = new ProfileLikelihood(order, scaled.series(), scaled.columns());
-      double unit = scaled.unit();
-      int n = point.length;
-      double[] lower = filled(n + 1, -1);
-      double[] upper = filled(n + 1, 1);
-      double[] start = Arrays.copyOf(point, n + 1);
-      start[n] = Math.log(found.variance() / unit / unit);
-      lower[n] = Math.min(start[n] - 3, Math.log(ProfileLikelihood.VARIANCE_FLOOR));
-      upper[n] = start[n] + 6;
-      BoxSearch search =
-          new BoxSearch(
-              x -> {
-                double variance = Math.exp(x[n]);
-                absolute.regress(
-                    box.longAr(x),
-                    box.longMa(x),
-                    SarimaxModel.PRIOR_VARIANCE / (unit * unit * variance));
-                return absolute.logLikelihood(variance);
-              },
-              lower,
-              upper,
-              allowance(n + 1, y.length));
-      search.climb(start, MultiStart.RADIUS, MultiStart.PRECISION);
-      for (double[] other : starts.bestStarts(search, n, start[n])) {
-        search.climb(other, MultiStart.RADIUS, MultiStart.PRECISION);
-      }
-      evaluations += search.evaluations();
-      double[] top = search.best();
-      double gained = search.bestValue() - absolute.counted() * Math.log(unit);
-      if (!(gained > reported)) {
-        return found;
-      }
-      double variance = Math.exp(top[n]);
-      absolute.regress(
-          box.longAr(top), box.longMa(top), SarimaxModel.PRIOR_VARIANCE / (unit * unit * variance));
-      return parameters(top, absolute, variance);
+          Math.max(Double.MIN_NORMAL, profile.variance() * unit * unit));
     }
 
     private SarimaxFit describe(SarimaxModel model, double expected) {
@@ -267,12 +179,6 @@ public final class SarimaxFitter {
           profile.counted(),
           converged,
           evaluations);
-    }
-
-    private double[] filled(int length, double value) {
-      double[] values = new double[length];
-      Arrays.fill(values, value);
-      return values;
     }
   }
 }

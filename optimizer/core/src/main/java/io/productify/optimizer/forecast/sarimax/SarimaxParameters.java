@@ -2,7 +2,7 @@ package io.productify.optimizer.forecast.sarimax;
 
 /**
  * The parameters of a SARIMAX model. Signs: AR polynomial {@code 1 - ar1 L - ...}, MA polynomial
- * {@code 1 + ma1 L + ...}. Arrays are copied in and out.
+ * {@code 1 + ma1 L + ...}. Callers must not change the arrays.
  *
  * @param constant c of the differenced series, in units of the series; 0 where the order has none
  * @param beta one coefficient for each regressor
@@ -51,31 +51,6 @@ public record SarimaxParameters(
         throw new IllegalArgumentException(name + " must be finite, was " + value);
       }
     }
-  }
-
-  @Override
-  public double[] beta() {
-    return beta.clone();
-  }
-
-  @Override
-  public double[] ar() {
-    return ar.clone();
-  }
-
-  @Override
-  public double[] ma() {
-    return ma.clone();
-  }
-
-  @Override
-  public double[] seasonalAr() {
-    return seasonalAr.clone();
-  }
-
-  @Override
-  public double[] seasonalMa() {
-    return seasonalMa.clone();
   }
 
   /** Throws if the number of a kind of parameters is not the order's. */

@@ -100,21 +100,6 @@ public final class SarimaxState {
     return new SarimaxForecast(means, errors);
   }
 
-  /** Returns the model that filtered. */
-  public SarimaxModel model() {
-    return model;
-  }
-
-  /** Returns the predicted mean of the next period's state. */
-  public double[] mean() {
-    return mean.clone();
-  }
-
-  /** Returns its covariance, row-major. */
-  public double[] covariance() {
-    return covariance.clone();
-  }
-
   /** Returns the number of periods filtered, missing ones too. */
   public int periods() {
     return progress.periods;

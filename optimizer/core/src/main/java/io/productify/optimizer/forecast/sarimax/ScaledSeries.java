@@ -1,18 +1,18 @@
 package io.productify.optimizer.forecast.sarimax;
 
+import java.util.Arrays;
+
 /**
  * A series and its regressors, each divided by the root mean square of its changes, so that a fit
  * does not depend on their units.
  *
- * @param series scaled, not shifted; {@code NaN} where missing
  * @param centred the scaled series minus its first observation if the model has differences, since
- *     the level then does not matter; else the scaled series
+ *     the level then does not matter; else the scaled series. {@code NaN} where missing
  * @param unit that the series was divided by
  * @param columns scaled regressors
  * @param columnUnits unit that each regressor was divided by; infinite for a constant one
  */
-record ScaledSeries(
-    double[] series, double[] centred, double unit, double[][] columns, double[] columnUnits) {
+record ScaledSeries(double[] centred, double unit, double[][] columns, double[] columnUnits) {
 
   /** Unit of a series that never changes, as a share of its level. */
   private static final double SHARE_OF_LEVEL = 1e-3;
@@ -30,18 +30,10 @@ record ScaledSeries(
       units[j] = own > 0 ? own : Double.POSITIVE_INFINITY;
       scaled[j] = scaled(columns[j], y.length, 0, units[j]);
     }
-    double[] series = scaled(y, y.length, 0, unit);
-    double[] centred = differences ? scaled(y, y.length, firstObserved(y), unit) : series;
-    return new ScaledSeries(series, centred, unit, scaled, units);
-  }
-
-  private static double firstObserved(double[] y) {
-    for (double value : y) {
-      if (Double.isFinite(value)) {
-        return value;
-      }
-    }
-    return 0;
+    double centre =
+        differences ? Arrays.stream(y).filter(Double::isFinite).findFirst().orElse(0) : 0;
+    double[] centred = scaled(y, y.length, centre, unit);
+    return new ScaledSeries(centred, unit, scaled, units);
   }
 
   private static double unit(double[] values, int length, boolean elseLevel) {

@@ -104,10 +104,8 @@ class GoldenSeasonalTest {
   @Tag("slow")
   void fitReachesStatsmodels(Seasonal golden) {
     SarimaxFit fit =
-        new SarimaxFitter(golden.model().order())
-            .withReportedDeciding()
-            .fit(golden.y(), Golden.NONE)
-            .orElseThrow();
+        new SarimaxFitter(golden.model().order()).fit(golden.y(), Golden.NONE).orElseThrow();
+
     assertThat(fit.logLikelihood())
         .isGreaterThanOrEqualTo(golden.json.get("fit_llf").asDouble() - 0.5);
   }

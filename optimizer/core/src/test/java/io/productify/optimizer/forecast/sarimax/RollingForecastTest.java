@@ -24,10 +24,10 @@ class RollingForecastTest {
   @MethodSource("models")
   void everyOriginForecastsAsItsOwnState(SarimaxModel model) {
     double[] y = KalmanFilterTest.randomWalk(120, 0.05);
-    double[][] means = new RollingForecast(model, HORIZONS).means(y, Golden.NONE, 60, 7);
-    assertThat(means.length).isEqualTo(9);
+    double[][] means = new RollingForecast(model, HORIZONS).means(y, Golden.NONE, 60);
+    assertThat(means.length).isEqualTo(60);
     for (int row = 0; row < means.length; row++) {
-      double[] known = Arrays.copyOf(y, 60 + 7 * row + 1);
+      double[] known = Arrays.copyOf(y, 60 + row + 1);
       double[] expected = model.filter(known, Golden.NONE).forecast(45, Golden.NONE).mean();
       for (int h = 0; h < HORIZONS.length; h++) {
         assertThat(means[row][h])
@@ -50,7 +50,7 @@ class RollingForecastTest {
     double[] y = KalmanFilterTest.randomWalk(80, 0.3);
     y[0] = Double.NaN;
 
-    double[][] means = new RollingForecast(model, new int[] {1, 2, 3}).means(y, Golden.NONE, 0, 1);
+    double[][] means = new RollingForecast(model, new int[] {1, 2, 3}).means(y, Golden.NONE, 0);
 
     for (int origin = 0; origin < y.length; origin++) {
       SarimaxState known = model.filter(Arrays.copyOf(y, origin + 1), Golden.NONE);
@@ -77,7 +77,7 @@ class RollingForecastTest {
                 new double[0],
                 new double[0],
                 1));
-    double[][] means = new RollingForecast(model, HORIZONS).means(y, columns, 99, 1);
+    double[][] means = new RollingForecast(model, HORIZONS).means(y, columns, 99);
     double[][] future = {Arrays.copyOfRange(columns[0], 100, 145)};
     double[] expected = model.filter(y, columns).forecast(45, future).mean();
     for (int h = 0; h < HORIZONS.length; h++) {
@@ -89,8 +89,8 @@ class RollingForecastTest {
   void anOriginBeyondTheSeriesHasNoForecast() {
     SarimaxModel model = KalmanFilterTest.models().findFirst().orElseThrow();
     RollingForecast rolling = new RollingForecast(model, HORIZONS);
-    assertThat(rolling.means(new double[10], Golden.NONE, 10, 1).length).isZero();
-    assertThat(rolling.means(new double[10], Golden.NONE, 9, 1).length).isEqualTo(1);
+    assertThat(rolling.means(new double[10], Golden.NONE, 10).length).isZero();
+    assertThat(rolling.means(new double[10], Golden.NONE, 9).length).isEqualTo(1);
   }
 
   @Test
@@ -100,8 +100,5 @@ class RollingForecastTest {
         .hasMessage("horizons must ascend from at least 1, had 2 after 2");
     assertThatThrownBy(() -> new RollingForecast(model, new int[] {0}))
         .hasMessage("horizons must ascend from at least 1, had 0 after 0");
-    assertThatThrownBy(
-            () -> new RollingForecast(model, HORIZONS).means(new double[9], Golden.NONE, 0, 0))
-        .hasMessage("first must be at least 0 and stride at least 1, were 0 and 0");
   }
 }

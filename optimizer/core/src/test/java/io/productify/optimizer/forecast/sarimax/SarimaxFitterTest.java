@@ -59,7 +59,7 @@ class SarimaxFitterTest {
           .isTrue();
       assertThat(fit.logLikelihood()).isFinite();
       double[][] rolled =
-          new RollingForecast(fit.model(), new int[] {1, 20}).means(series.getValue(), NONE, 20, 7);
+          new RollingForecast(fit.model(), new int[] {1, 20}).means(series.getValue(), NONE, 20);
       assertThat(Arrays.stream(rolled).flatMapToDouble(Arrays::stream).allMatch(Double::isFinite))
           .isTrue();
     }
@@ -173,7 +173,7 @@ class SarimaxFitterTest {
     double[] y = KalmanFilterTest.randomWalk(500, 0);
     SarimaxFit cold = DEFAULT.fit(Arrays.copyOf(y, 480), NONE).orElseThrow();
     SarimaxFit again = DEFAULT.fit(y, NONE).orElseThrow();
-    SarimaxFit warm = DEFAULT.fit(y, NONE, cold.parameters()).orElseThrow();
+    SarimaxFit warm = DEFAULT.refit(y, NONE, cold.parameters(), false).orElseThrow();
     assertThat(warm.evaluations()).isLessThan(again.evaluations() / 2);
     assertThat(warm.logLikelihood()).isCloseTo(again.logLikelihood(), within(0.01));
   }
@@ -204,7 +204,7 @@ class SarimaxFitterTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("must be finite, was NaN at period 0");
     SarimaxParameters other = SarimaxParameters.of(new double[2], new double[1], 1);
-    assertThatThrownBy(() -> DEFAULT.fit(y, NONE, other))
+    assertThatThrownBy(() -> DEFAULT.refit(y, NONE, other, false))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage("ar must have 1 values, had 2");
     Optional<SarimaxFit> fit = DEFAULT.fit(y, NONE);
@@ -235,7 +235,7 @@ class SarimaxFitterTest {
     assertThat(known.evaluations()).isGreaterThan(500);
     SarimaxFit cut = fitter.within(1).fit(walk, NONE).orElseThrow();
     assertThat(cut.logLikelihood()).isLessThan(known.logLikelihood() - 0.5);
-    SarimaxFit anew = fitter.within(1).fitAnew(walk, NONE, known.parameters()).orElseThrow();
+    SarimaxFit anew = fitter.within(1).refit(walk, NONE, known.parameters(), true).orElseThrow();
     assertThat(anew.logLikelihood()).isCloseTo(known.logLikelihood(), within(1e-3));
   }
 
