@@ -76,6 +76,11 @@ public final class CalendarCursor {
     return epochSecond - at(epochSecond).monday();
   }
 
+  /** Returns the weekday that the local date is treated as, from 0 for Monday. */
+  public int weekday(long epochSecond) {
+    return (int) (secondOfWeek(epochSecond) / SECONDS_PER_DAY);
+  }
+
   /**
    * Returns the expected load as a multiple of the usual one: the product of the multipliers of all
    * current events, 1 without events.

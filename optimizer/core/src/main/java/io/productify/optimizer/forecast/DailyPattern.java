@@ -28,11 +28,11 @@ public final class DailyPattern {
     if (history.isEmpty()) {
       return 0;
     }
-    int weekday = weekday(fromEpochSecond);
+    int weekday = calendar.weekday(fromEpochSecond);
     LongStream weekdays =
         IntStream.rangeClosed(2, DAYS_SEARCHED)
             .mapToLong(days -> calendar.sameTimeDaysAgo(fromEpochSecond, days))
-            .filter(earlier -> weekday(earlier) == weekday)
+            .filter(earlier -> calendar.weekday(earlier) == weekday)
             .limit(EARLIER_WEEKDAYS);
     double[] usual =
         LongStream.concat(LongStream.of(calendar.sameTimeDaysAgo(fromEpochSecond, 1)), weekdays)
@@ -61,10 +61,6 @@ public final class DailyPattern {
         .filter(Double::isFinite)
         .min()
         .orElse(0);
-  }
-
-  private int weekday(long epochSecond) {
-    return (int) (calendar.secondOfWeek(epochSecond) / LocalCalendar.DAY_SECONDS);
   }
 
   private double multiplier(long from, int seconds) {

@@ -3,6 +3,7 @@ package io.productify.optimizer.forecast;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.IntFunction;
 
 /**
  * Requests per second over the next steps. Index 0 is the step that begins now.
@@ -94,16 +95,21 @@ public record Forecast(double[] mean, double[] upper, double[][] scenarios, Mode
    * @param steps number of steps to raise, from step 0
    */
   public Forecast atLeast(double requestsPerSecond, int steps) {
-    DoubleUnaryOperator raise = rate -> Math.max(rate, requestsPerSecond);
-    double[] raisedMean = mean.clone();
-    double[] raisedUpper = upper.clone();
-    double[][] raisedScenarios = scenarios.clone();
+    return changed(steps, step -> rate -> Math.max(rate, requestsPerSecond));
+  }
+
+  /** Returns this forecast with a change of all values in each of its first steps. */
+  public Forecast changed(int steps, IntFunction<DoubleUnaryOperator> changeOfStep) {
+    double[] otherMean = mean.clone();
+    double[] otherUpper = upper.clone();
+    double[][] otherScenarios = scenarios.clone();
     for (int step = 0; step < Math.min(steps, mean.length); step++) {
-      raisedMean[step] = raise.applyAsDouble(mean[step]);
-      raisedUpper[step] = raise.applyAsDouble(upper[step]);
-      raisedScenarios[step] = Arrays.stream(scenarios[step]).map(raise).toArray();
+      DoubleUnaryOperator change = changeOfStep.apply(step);
+      otherMean[step] = change.applyAsDouble(mean[step]);
+      otherUpper[step] = change.applyAsDouble(upper[step]);
+      otherScenarios[step] = Arrays.stream(scenarios[step]).map(change).toArray();
     }
-    return new Forecast(raisedMean, raisedUpper, raisedScenarios, model);
+    return new Forecast(otherMean, otherUpper, otherScenarios, model);
   }
 
   /** Returns the number of steps. */

@@ -32,7 +32,7 @@ public record LoadWindow(TimeGrid grid, double[] requestsPerSecond) {
       return this;
     }
     return new LoadWindow(
-        new TimeGrid(grid.epochSecondAt(first), grid.stepSeconds(), grid.length() - first),
+        grid.part(first, grid.length()),
         Arrays.copyOfRange(requestsPerSecond, first, requestsPerSecond.length));
   }
 

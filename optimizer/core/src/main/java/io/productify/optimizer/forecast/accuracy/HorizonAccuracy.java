@@ -6,7 +6,6 @@ import io.productify.optimizer.load.TimeGrid;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Iterator;
-import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -64,27 +63,14 @@ final class HorizonAccuracy {
   private double recentFittedError;
 
   /** The forecast of one step, requests per second, until the sample of that step comes. */
-  private static final class Awaited {
-    private final long dueEpochSecond;
-    private final double median;
-    private final double mean;
-    private final double upper;
-    private final double wantedCoverage;
-    private final OptionalLong modelsSince;
-    private final double fittedError;
-
-    Awaited(Forecast forecast, int steps, long dueEpochSecond, double wantedCoverage) {
-      int step = steps - 1;
-      Optional<Forecast.Fitted> fitted = forecast.model().fitted();
-      this.dueEpochSecond = dueEpochSecond;
-      this.median = forecast.median(step);
-      this.mean = forecast.mean()[step];
-      this.upper = forecast.upper()[step];
-      this.wantedCoverage = wantedCoverage;
-      this.modelsSince = ForecastAccuracy.modelsSince(forecast);
-      this.fittedError = fitted.map(fit -> fit.meanAbsoluteErrors()[step]).orElse(Double.NaN);
-    }
-  }
+  private record Awaited(
+      long dueEpochSecond,
+      double median,
+      double mean,
+      double upper,
+      double wantedCoverage,
+      OptionalLong modelsSince,
+      double fittedError) {}
 
   /**
    * @param band learns whether each step was under its band
@@ -113,12 +99,21 @@ final class HorizonAccuracy {
     }
     int ahead = steps.getAsInt();
     long due = grid.endEpochSecond() + (long) ahead * grid.stepSeconds();
-    Awaited next = new Awaited(forecast, ahead, due, wantedCoverage);
-    fittedError = next.fittedError;
+    int step = ahead - 1;
+    fittedError =
+        forecast.model().fitted().map(fit -> fit.meanAbsoluteErrors()[step]).orElse(Double.NaN);
     int every = 1 + ahead / (CAPACITY - LATE_STEPS);
     if (due >= newestDue + (long) every * grid.stepSeconds()) {
       newestDue = due;
-      waiting.addLast(next);
+      waiting.addLast(
+          new Awaited(
+              due,
+              forecast.median(step),
+              forecast.mean()[step],
+              forecast.upper()[step],
+              wantedCoverage,
+              ForecastAccuracy.modelsSince(forecast),
+              fittedError));
       if (waiting.size() > CAPACITY) {
         waiting.removeFirst();
       }

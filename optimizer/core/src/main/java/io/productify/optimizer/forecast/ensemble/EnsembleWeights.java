@@ -90,15 +90,6 @@ record EnsembleWeights(int[] horizons, double[][] weights) {
   }
 
   /**
-   * Returns the weighted forecast from each origin of a replay, on the scale.
-   *
-   * @param horizon index of a replayed horizon
-   */
-  double[] replayed(Replay replay, int horizon) {
-    return replay.combined(weights[horizon], horizon);
-  }
-
-  /**
    * Returns the weighted mean of the members' forecasts, without missing ones. If all remaining
    * weights are zero, it is the plain mean; without any forecast it is {@code NaN}.
    */

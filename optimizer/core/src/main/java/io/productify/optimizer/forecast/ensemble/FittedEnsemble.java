@@ -112,21 +112,8 @@ public record FittedEnsemble(
     }
   }
 
-  /**
-   * Returns the forecast of each member, requests per second, {@code [member][step]}, in the order
-   * of {@link #memberNames}; {@code NaN} where it has none.
-   */
-  public double[][] memberForecasts(ForecastTask task) {
-    int horizon = task.wanted().horizonSteps();
-    double[][] forecasts = forecasts(new LoadView(task, scale, profile, horizon), horizon);
-    for (double[] member : forecasts) {
-      Arrays.setAll(member, step -> scale.rate(member[step]));
-    }
-    return forecasts;
-  }
-
   /** Returns the forecasts after the last point, {@code [member][step]}, on the scale. */
-  private double[][] forecasts(LoadView view, int horizon) {
+  double[][] forecasts(LoadView view, int horizon) {
     Origins last = Origins.last(view.length(), horizon);
     return members.stream()
         .map(member -> column(member.forecasts(view, last), 0))

@@ -50,7 +50,7 @@ record ResidualDistribution(
     double[][] upper = new double[horizons.length][];
     double[] meanAbsoluteErrors = new double[horizons.length];
     for (int h = 0; h < horizons.length; h++) {
-      double[] combined = blend.replayed(replay, h);
+      double[] combined = replay.combined(blend.weights()[h], h);
       double[] errors = errors(replay, h, combined, Double.NEGATIVE_INFINITY);
       double[] aboveZero = errors(replay, h, combined, 0);
       // Sorting takes most of the time here, and sorted errors are not sorted again.

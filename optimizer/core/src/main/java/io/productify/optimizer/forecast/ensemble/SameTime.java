@@ -12,7 +12,6 @@ import io.productify.optimizer.load.TimeGrid;
  */
 final class SameTime {
 
-  private static final int SECONDS_PER_DAY = 86_400;
   private static final int DAYS_PER_WEEK = 7;
 
   /** Days in which to search for the same weekday, if some dates are treated as another weekday. */
@@ -47,18 +46,14 @@ final class SameTime {
     if (!substitutes) {
       return rateAt(now.sameTimeDaysAgo(epochSecond, DAYS_PER_WEEK));
     }
-    int weekday = weekday(now, epochSecond);
+    int weekday = now.weekday(epochSecond);
     for (int days = 1; days <= DAYS_SEARCHED; days++) {
       long earlier = now.sameTimeDaysAgo(epochSecond, days);
-      if (weekday(then, earlier) == weekday) {
+      if (then.weekday(earlier) == weekday) {
         return rateAt(earlier);
       }
     }
     return Double.NaN;
-  }
-
-  private static int weekday(CalendarCursor cursor, long epochSecond) {
-    return (int) (cursor.secondOfWeek(epochSecond) / SECONDS_PER_DAY);
   }
 
   private double rateAt(long epochSecond) {

@@ -59,17 +59,7 @@ final class EventScaling {
     double[] multipliers = new double[usual.horizonSteps()];
     Arrays.setAll(
         multipliers, step -> cursor.multiplier(window.epochSecondAt(window.length() + step)));
-    double[] mean = usual.mean().clone();
-    double[] upper = usual.upper().clone();
-    double[][] scenarios = new double[mean.length][];
-    for (int step = 0; step < mean.length; step++) {
-      double multiplier = multipliers[step];
-      mean[step] *= multiplier;
-      upper[step] *= multiplier;
-      scenarios[step] =
-          Arrays.stream(usual.scenarios()[step]).map(rate -> rate * multiplier).toArray();
-    }
-    Forecast scaled = new Forecast(mean, upper, scenarios, usual.model());
+    Forecast scaled = usual.changed(multipliers.length, step -> rate -> rate * multipliers[step]);
     return usual
         .model()
         .fitted()

@@ -10,7 +10,6 @@ import io.productify.optimizer.load.HistorySource;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -155,16 +154,15 @@ public final class TreeCache {
   /** Reads the load up to the end of the window, without the calendar's events. */
   private CompletableFuture<LoadWindow> read(Order order) {
     TimeGrid window = order.window();
-    int step = window.stepSeconds();
-    double[] rates = new double[Math.min(points, LONGEST_SECONDS / step)];
-    Arrays.fill(rates, Double.NaN);
+
     TimeGrid grid =
-        new TimeGrid(window.epochSecondAt(window.length() - rates.length), step, rates.length);
+        window.part(
+            window.length() - Math.min(points, LONGEST_SECONDS / window.stepSeconds()),
+            window.length());
+    double[] rates = grid.missing();
     CompletableFuture<Void> parts = CompletableFuture.completedFuture(null);
     for (int first = 0; first < rates.length; first += POINTS_OF_A_QUERY) {
-      TimeGrid part =
-          new TimeGrid(
-              grid.epochSecondAt(first), step, Math.min(POINTS_OF_A_QUERY, rates.length - first));
+      TimeGrid part = grid.part(first, Math.min(first + POINTS_OF_A_QUERY, rates.length));
       int at = first;
       parts =
           parts

@@ -130,7 +130,7 @@ record DailyBaseline(QuantizedSeries alike, QuantizedSeries weekday, QuantizedSe
       CalendarCursor cursor = calendar.cursor();
       for (int i = 0; i < roots.length; i++) {
         long time = grid.epochSecondAt(i);
-        weekdays[i] = (int) (cursor.secondOfWeek(time) / LocalCalendar.DAY_SECONDS);
+        weekdays[i] = cursor.weekday(time);
         before[i] = Math.min(i - 1, grid.nearestIndex(cursor.sameTimeDaysAgo(time, 1)));
         if (before[i] >= 0) {
           after[before[i]] = i;

@@ -42,8 +42,7 @@ final class QuantizedSeries {
   /** Returns the part from a time on. */
   QuantizedSeries from(long epochSecond) {
     int first = Math.max(0, grid.nearestIndex(epochSecond) - 1);
-    TimeGrid rest =
-        new TimeGrid(grid.epochSecondAt(first), grid.stepSeconds(), grid.length() - first);
+    TimeGrid rest = grid.part(first, grid.length());
     return new QuantizedSeries(rest, on(rest));
   }
 

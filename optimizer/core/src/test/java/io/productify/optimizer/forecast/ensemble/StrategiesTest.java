@@ -131,11 +131,13 @@ class StrategiesTest {
   void combineSarimaxUsesOnlyTheSarimaxMember(Exog exog) {
     FittedEnsemble fitted = fit(exog, Combine.SARIMAX);
     ForecastTask task = task(window(wave(1, NOON)), DAILY, HORIZON);
-    double[] member = fitted.memberForecasts(task)[0];
+    double[] member =
+        fitted.forecasts(new LoadView(task, fitted.scale(), fitted.profile(), HORIZON), HORIZON)[0];
     Forecast forecast = fitted.forecast(task);
     for (int step = 0; step < HORIZON; step++) {
       double[] errors = fitted.spread().scenariosAt(step + 1);
-      double expected = member[step] + Arrays.stream(errors).average().orElseThrow();
+      double expected =
+          fitted.scale().rate(member[step]) + Arrays.stream(errors).average().orElseThrow();
       assertThat(forecast.mean()[step]).isCloseTo(expected, within(1e-9));
     }
     assertThat(forecast.model().reason()).isEqualTo(fitted.memberNames().get(0) + " 100 %");
