@@ -101,8 +101,14 @@ class HybridTest {
         ReactivePolicy.standard(Math.max(1, fleet.limits().min()), fleet.limits().ceiling());
     Timers timers =
         new Timers(
-            Duration.ofHours(1), Duration.ofHours(1), Optional.empty(), Optional.empty(), Set.of());
-    return new RuleInput(new Signals(fleet.running(), fleet.pending(), measured), policy, timers);
+            Duration.ofHours(1),
+            Duration.ofHours(1),
+            Optional.empty(),
+            Optional.empty(),
+            Set.of(),
+            Map.of());
+    return new RuleInput(
+        new Signals(fleet.running(), fleet.pending(), measured, Set.of()), policy, timers);
   }
 
   @Test

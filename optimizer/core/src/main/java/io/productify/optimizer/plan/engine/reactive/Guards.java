@@ -1,5 +1,7 @@
 package io.productify.optimizer.plan.engine.reactive;
 
+import static io.productify.optimizer.plan.engine.reactive.Recommendation.blocked;
+
 import java.util.Optional;
 
 /** Rules for applications that must not be scaled, regardless of their signals. */
@@ -35,9 +37,5 @@ final class Guards {
             blocked(
                 Block.CRASH_LOOP, "crash loop: 0 running, %d desired".formatted(signals.total())))
         : Optional.empty();
-  }
-
-  private static Recommendation blocked(Block block, String text) {
-    return Recommendation.blocked(block, ScaleUpScore.NONE, text);
   }
 }

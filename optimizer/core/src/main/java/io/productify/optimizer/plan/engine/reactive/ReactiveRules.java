@@ -1,6 +1,7 @@
 package io.productify.optimizer.plan.engine.reactive;
 
 import io.productify.optimizer.load.Signal;
+import io.productify.optimizer.plan.engine.policy.PolicyField;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -15,14 +16,20 @@ import java.util.function.Function;
  */
 public final class ReactiveRules {
 
-  private static final List<Function<RuleInput, Optional<Recommendation>>> IN_ORDER =
+  private interface Rule extends Function<RuleInput, Optional<Recommendation>> {}
+
+  /** These come first, and also keep another engine from removing replicas. */
+  private static final List<Rule> GUARDS =
       List.of(
           Guards::incoherent,
           Guards::disabled,
           Guards::stopped,
           Guards::crashLoop,
           Emergency::clusterFull,
-          Emergency::overCeiling,
+          Emergency::overCeiling);
+
+  private static final List<Rule> AFTER_GUARDS =
+      List.of(
           ScaleDown::waitingInVain,
           Cooldown::afterUp,
           Cooldown::afterDown,
@@ -30,15 +37,18 @@ public final class ReactiveRules {
           ScaleUp::triggered,
           ScaleDown::idle);
 
+  private static final List<Rule> PREVENT_REMOVAL =
+      List.of(Cooldown::afterUp, ScaleDown::memoryTooFull, ScaleDown::responsesTooSlow);
+
   private ReactiveRules() {}
 
   /** Returns the decision of the rules. */
   public static Recommendation evaluate(RuleInput ruleInput) {
-    return IN_ORDER.stream()
-        .map(rule -> rule.apply(ruleInput))
-        .flatMap(Optional::stream)
-        .findFirst()
-        .orElseThrow();
+    return first(GUARDS, ruleInput).or(() -> first(AFTER_GUARDS, ruleInput)).orElseThrow();
+  }
+
+  private static Optional<Recommendation> first(List<Rule> rules, RuleInput ruleInput) {
+    return rules.stream().map(rule -> rule.apply(ruleInput)).flatMap(Optional::stream).findFirst();
   }
 
   /** Tells whether a trigger that may help asks for replicas, so that the load counts as high. */
@@ -48,11 +58,6 @@ public final class ReactiveRules {
             timers.ineffective(trigger).isEmpty() && trigger.overage(signals, policy).isPresent());
   }
 
-  /** Tells whether every condition for a scale-down holds, so that the load counts as low. */
-  public static boolean downConditionsMet(Signals signals, ReactivePolicy policy) {
-    return DownCondition.firstUnmet(signals, policy).isEmpty();
-  }
-
   /**
    * Returns the lowest count to which another engine may scale down. The load need not have been
    * low for any time, but the remaining replicas must be able to take it over.
@@ -60,7 +65,18 @@ public final class ReactiveRules {
    * @return the current total if no replica may be removed
    */
   public static int lowestSafeCount(RuleInput ruleInput) {
-    return ScaleDownFloor.of(ruleInput);
+    Signals signals = ruleInput.signals();
+    ReactivePolicy policy = ruleInput.policy();
+    if (ScaleUpScore.of(ruleInput).any()
+        // This must come before the other rules, which need the signals that it checks.
+        || DownCondition.forbidsRemoval(signals, policy)
+        || first(GUARDS, ruleInput).or(() -> first(PREVENT_REMOVAL, ruleInput)).isPresent()) {
+      return signals.total();
+    }
+    // The fewest replicas whose mean CPU use stays below the bound for removals.
+    double load = signals.of(Signal.AVERAGE_CPU).orElseThrow() * signals.running();
+    double bound = ScaleDown.MARGIN * policy.threshold(PolicyField.SCALE_UP_CPU_AVG);
+    return Math.min(signals.total(), Math.max(policy.min(), (int) Math.floor(load / bound) + 1));
   }
 
   /**

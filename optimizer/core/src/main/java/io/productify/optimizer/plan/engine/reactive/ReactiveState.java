@@ -192,7 +192,10 @@ public record ReactiveState(
                     && ReactiveRules.upConditionsMet(signals, policy, timers(policy, seen.now())),
                 since.up(),
                 seen),
-            held(coherent && ReactiveRules.downConditionsMet(signals, policy), since.down(), seen),
+            held(
+                coherent && DownCondition.firstUnmet(signals, policy).isEmpty(),
+                since.down(),
+                seen),
             queuedSince(signals, seen.now()),
             seen.samples().after(since.samples()).over(since.samples()),
             since.last(),

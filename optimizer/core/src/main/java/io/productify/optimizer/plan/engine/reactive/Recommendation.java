@@ -25,6 +25,10 @@ public record Recommendation(
     fired = Set.copyOf(fired);
   }
 
+  static Recommendation blocked(Block block, String text) {
+    return blocked(block, ScaleUpScore.NONE, text);
+  }
+
   static Recommendation blocked(Block block, ScaleUpScore score, String text) {
     return new Recommendation(
         0, Optional.of(block), score.value(), score.fired(), text, Optional.empty());

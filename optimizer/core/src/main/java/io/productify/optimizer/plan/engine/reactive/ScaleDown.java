@@ -1,5 +1,7 @@
 package io.productify.optimizer.plan.engine.reactive;
 
+import static io.productify.optimizer.plan.engine.reactive.Recommendation.blocked;
+
 import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
@@ -190,9 +192,5 @@ final class ScaleDown {
 
   private static double averageMemory(RuleInput ruleInput) {
     return ruleInput.signals().of(ruleInput.policy().averageMemory()).orElseThrow();
-  }
-
-  private static Recommendation blocked(Block block, String text) {
-    return Recommendation.blocked(block, ScaleUpScore.NONE, text);
   }
 }

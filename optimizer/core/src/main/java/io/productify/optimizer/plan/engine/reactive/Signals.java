@@ -26,11 +26,6 @@ public record Signals(
     this(running, pending, measured, lost, false);
   }
 
-  /** Signals of which none was lost. */
-  public Signals(int running, int pending, Map<Signal, Double> measured) {
-    this(running, pending, measured, Set.of());
-  }
-
   public Signals {
     if (running < 0 || pending < 0) {
       throw new IllegalArgumentException(

@@ -26,21 +26,12 @@ public record Timers(
 
   /** The timers of an application that is seen for the first time. */
   public static final Timers FRESH =
-      new Timers(Duration.ZERO, Duration.ZERO, Optional.empty(), Optional.empty(), Set.of());
+      new Timers(
+          Duration.ZERO, Duration.ZERO, Optional.empty(), Optional.empty(), Set.of(), Map.of());
 
   public Timers {
     muted = Set.copyOf(muted);
     trials = Map.copyOf(trials);
-  }
-
-  /** Creates timers without a trial. */
-  public Timers(
-      Duration highFor,
-      Duration lowFor,
-      Optional<Duration> sinceUp,
-      Optional<Duration> sinceDown,
-      Set<Trigger> muted) {
-    this(highFor, lowFor, sinceUp, sinceDown, muted, Map.of());
   }
 
   /** Returns the scale-up of a trigger if it did not help. */

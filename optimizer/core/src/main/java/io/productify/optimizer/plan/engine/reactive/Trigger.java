@@ -4,7 +4,6 @@ import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
 import java.util.Locale;
 import java.util.OptionalDouble;
-import java.util.function.BiFunction;
 
 /**
  * Signals that scale up when they exceed their threshold. One of them is enough.
@@ -15,71 +14,34 @@ import java.util.function.BiFunction;
  */
 public enum Trigger {
   /** Mean CPU use. */
-  AVERAGE_CPU(
-      0.30,
-      (signals, policy) ->
-          percent(signals, Signal.AVERAGE_CPU, policy.threshold(PolicyField.SCALE_UP_CPU_AVG))),
+  AVERAGE_CPU(0.30, PolicyField.SCALE_UP_CPU_AVG, "the replicas use much CPU"),
   /** CPU use of the busiest replica. */
-  MAX_CPU(
-      0.30,
-      (signals, policy) ->
-          percent(signals, Signal.MAX_CPU, policy.threshold(PolicyField.SCALE_UP_CPU_MAX))),
+  MAX_CPU(0.30, PolicyField.SCALE_UP_CPU_MAX, "a replica is near its CPU limit"),
   /** Mean memory use. */
-  AVERAGE_MEMORY(
-      0.30,
-      (signals, policy) ->
-          percent(signals, policy.averageMemory(), policy.threshold(PolicyField.SCALE_UP_MEM_AVG))),
+  AVERAGE_MEMORY(0.30, PolicyField.SCALE_UP_MEM_AVG, "the replicas use much memory"),
   /** Highest memory use of a replica. The weight is lower, because it concerns one replica. */
-  MAX_MEMORY(
-      0.25,
-      (signals, policy) ->
-          percent(signals, policy.maxMemory(), policy.threshold(PolicyField.SCALE_UP_MEM_MAX))),
+  MAX_MEMORY(0.25, PolicyField.SCALE_UP_MEM_MAX, "a replica is near its memory limit"),
   /** Throttled CPU periods. A replica at its CPU limit can show a low CPU use. */
-  THROTTLE(
-      0.30,
-      (signals, policy) ->
-          percent(signals, Signal.THROTTLE, policy.threshold(PolicyField.SCALE_UP_THROTTLE))),
+  THROTTLE(0.30, PolicyField.SCALE_UP_THROTTLE, "the CPU limit slows the replicas"),
   /** Open connections. The overage is at most 1, so that they never cause an emergency. */
-  CONNECTIONS(
-      0.10,
-      (signals, policy) -> {
-        OptionalDouble times =
-            timesOver(
-                signals, Signal.CONNECTIONS, policy.optional(PolicyField.SCALE_UP_CONNECTIONS));
-        return times.isPresent() ? OptionalDouble.of(Math.min(1, times.getAsDouble())) : times;
-      }),
+  CONNECTIONS(0.10, PolicyField.SCALE_UP_CONNECTIONS, "many connections are open"),
   /** Requests per second, if a threshold is set. */
-  REQUEST_RATE(
-      0.15,
-      (signals, policy) ->
-          timesOver(
-              signals, Signal.REQUEST_RATE, policy.optional(PolicyField.SCALE_UP_REQUEST_RATE))),
+  REQUEST_RATE(0.15, PolicyField.SCALE_UP_REQUEST_RATE, "many requests come"),
   /** Mean response time. It includes replicas that warm up, so it counts only without them. */
-  RESPONSE_TIME(
-      0.20,
-      (signals, policy) ->
-          signals.exceeds(Signal.WARMING_UP, 0)
-              ? OptionalDouble.empty()
-              : timesOver(
-                  signals, Signal.RESPONSE_MS, policy.optional(PolicyField.SCALE_UP_RESPONSE_MS))),
+  RESPONSE_TIME(0.20, PolicyField.SCALE_UP_RESPONSE_MS, "responses are slow"),
   /** Allocations that have waited for a node too long. The overage is always 1. */
-  PENDING_STUCK(
-      0.30,
-      (signals, policy) -> {
-        double bound = policy.threshold(PolicyField.PENDING_STUCK_SECONDS);
-        return signals.exceeds(Signal.QUEUED_SECONDS, bound)
-            ? OptionalDouble.of(1)
-            : OptionalDouble.empty();
-      });
+  PENDING_STUCK(0.30, PolicyField.PENDING_STUCK_SECONDS, "replicas wait for a node");
 
   private static final double CEILING_PERCENT = 100;
 
   private final double weight;
-  private final BiFunction<Signals, ReactivePolicy, OptionalDouble> overage;
+  private final PolicyField threshold;
+  private final String meaning;
 
-  Trigger(double weight, BiFunction<Signals, ReactivePolicy, OptionalDouble> overage) {
+  Trigger(double weight, PolicyField threshold, String meaning) {
     this.weight = weight;
-    this.overage = overage;
+    this.threshold = threshold;
+    this.meaning = meaning;
   }
 
   /**
@@ -87,7 +49,21 @@ public enum Trigger {
    * is missing.
    */
   OptionalDouble overage(Signals signals, ReactivePolicy policy) {
-    return overage.apply(signals, policy);
+    double bound = policy.optional(threshold).orElse(Double.POSITIVE_INFINITY);
+    if (!signals.exceeds(signal(policy), bound)
+        || (this == RESPONSE_TIME && signals.exceeds(Signal.WARMING_UP, 0))) {
+      return OptionalDouble.empty();
+    }
+    double excess = signals.of(signal(policy)).orElseThrow() - bound;
+    return OptionalDouble.of(
+        switch (this) {
+          case AVERAGE_CPU, MAX_CPU, AVERAGE_MEMORY, MAX_MEMORY, THROTTLE ->
+              excess / (CEILING_PERCENT - bound);
+          // For values without a natural ceiling the ceiling is twice the threshold.
+          case REQUEST_RATE, RESPONSE_TIME -> excess / bound;
+          case CONNECTIONS -> Math.min(1, excess / bound);
+          case PENDING_STUCK -> 1;
+        });
   }
 
   /** Tells whether the signal exceeds the threshold, or the ceiling of an emergency. */
@@ -123,35 +99,8 @@ public enum Trigger {
     return name().toLowerCase(Locale.ROOT);
   }
 
-  private static OptionalDouble percent(Signals signals, Signal signal, double threshold) {
-    return signals.exceeds(signal, threshold)
-        ? OptionalDouble.of(
-            (signals.of(signal).orElseThrow() - threshold) / (CEILING_PERCENT - threshold))
-        : OptionalDouble.empty();
-  }
-
-  /** For values without a natural ceiling the ceiling is twice the threshold. */
-  private static OptionalDouble timesOver(
-      Signals signals, Signal signal, OptionalDouble threshold) {
-    if (threshold.isEmpty() || !signals.exceeds(signal, threshold.getAsDouble())) {
-      return OptionalDouble.empty();
-    }
-    double bound = threshold.getAsDouble();
-    return OptionalDouble.of((signals.of(signal).orElseThrow() - bound) / bound);
-  }
-
   /** Says in words why the trigger fires. */
   public String meaning() {
-    return switch (this) {
-      case AVERAGE_CPU -> "the replicas use much CPU";
-      case MAX_CPU -> "a replica is near its CPU limit";
-      case AVERAGE_MEMORY -> "the replicas use much memory";
-      case MAX_MEMORY -> "a replica is near its memory limit";
-      case THROTTLE -> "the CPU limit slows the replicas";
-      case CONNECTIONS -> "many connections are open";
-      case REQUEST_RATE -> "many requests come";
-      case RESPONSE_TIME -> "responses are slow";
-      case PENDING_STUCK -> "replicas wait for a node";
-    };
+    return meaning;
   }
 }

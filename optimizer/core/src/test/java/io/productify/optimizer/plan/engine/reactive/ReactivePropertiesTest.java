@@ -49,7 +49,9 @@ class ReactivePropertiesTest {
             .with(PolicyField.SCALE_DOWN_MAX_STEP, 1 + random.nextInt(6))
             .with(PolicyField.SCALE_DOWN_CPU, 1 + 68 * random.nextDouble());
     return new RuleInput(
-        new Signals(running, random.nextInt(3) == 0 ? 1 : 0, measured), policy, timers(random));
+        new Signals(running, random.nextInt(3) == 0 ? 1 : 0, measured, Set.of()),
+        policy,
+        timers(random));
   }
 
   private static Timers timers(Random random) {
@@ -64,7 +66,8 @@ class ReactivePropertiesTest {
         Duration.ofSeconds(random.nextInt(1200)),
         last.filter(since -> up),
         last.filter(since -> !up),
-        muted);
+        muted,
+        Map.of());
   }
 
   @Test

@@ -15,7 +15,12 @@ final class RuleInputs {
 
   static final Timers LONG_HELD =
       new Timers(
-          Duration.ofHours(1), Duration.ofHours(1), Optional.empty(), Optional.empty(), Set.of());
+          Duration.ofHours(1),
+          Duration.ofHours(1),
+          Optional.empty(),
+          Optional.empty(),
+          Set.of(),
+          Map.of());
 
   private RuleInputs() {}
 
@@ -32,7 +37,7 @@ final class RuleInputs {
     measured.put(Signal.FAILED, 0.0);
     measured.put(Signal.REJECTED, 0.0);
     measured.put(Signal.QUEUED, 0.0);
-    return new Signals(running, 0, measured);
+    return new Signals(running, 0, measured, Set.of());
   }
 
   static Signals calm() {
@@ -62,7 +67,7 @@ final class RuleInputs {
   }
 
   static Signals replicas(Signals signals, int running, int pending) {
-    return new Signals(running, pending, signals.measured());
+    return new Signals(running, pending, signals.measured(), Set.of());
   }
 
   static ReactivePolicy policy() {
@@ -91,7 +96,8 @@ final class RuleInputs {
         LONG_HELD.lowFor(),
         Optional.of(Duration.ofSeconds(seconds)),
         Optional.empty(),
-        Set.of());
+        Set.of(),
+        Map.of());
   }
 
   static Timers afterDown(int seconds) {
@@ -100,7 +106,8 @@ final class RuleInputs {
         LONG_HELD.lowFor(),
         Optional.empty(),
         Optional.of(Duration.ofSeconds(seconds)),
-        Set.of());
+        Set.of(),
+        Map.of());
   }
 
   static Timers held(int highSeconds, int lowSeconds, Trigger... muted) {
@@ -109,6 +116,7 @@ final class RuleInputs {
         Duration.ofSeconds(lowSeconds),
         Optional.empty(),
         Optional.empty(),
-        Set.of(muted));
+        Set.of(muted),
+        Map.of());
   }
 }

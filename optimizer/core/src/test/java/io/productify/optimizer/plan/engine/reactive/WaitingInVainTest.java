@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,7 +40,8 @@ class WaitingInVainTest {
                 Signal.AVERAGE_LIMIT_MEMORY,
                 1.0,
                 Signal.FAILED,
-                0.0));
+                0.0),
+            Set.of());
     ReactivePolicy policy =
         ReactivePolicy.standard(min, 6).with(PolicyField.PENDING_IDLE_SECONDS, 100.0);
 
