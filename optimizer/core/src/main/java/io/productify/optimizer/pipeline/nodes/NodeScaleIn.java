@@ -20,7 +20,7 @@ public record NodeScaleIn(NodeDemand demand, NodeUsageSource usage, ScaleInCheck
 
   /** Returns whether a node of a pool may go; never fails. */
   public CompletionStage<ScaleInCheck.Answer> answer(String pool, String node, Instant now) {
-    return judged(pool, now, nodes -> decided(pool, node, new Known(nodes, now)));
+    return judged(pool, now, nodes -> decided(pool, node, nodes, now));
   }
 
   /** Returns only whether the others can carry the load of a node. It starts no cooldown. */
@@ -47,22 +47,21 @@ public record NodeScaleIn(NodeDemand demand, NodeUsageSource usage, ScaleInCheck
     return new NodeScaleIn(demand, (pool, now) -> CompletableFuture.completedStage(nodes), rules);
   }
 
-  private record Known(Map<String, NodeUsage> nodes, Instant now) {}
-
   /** Synchronized, so that the second of two concurrent requests knows the first answer. */
-  private ScaleInCheck.Answer decided(String pool, String node, Known known) {
+  private ScaleInCheck.Answer decided(
+      String pool, String node, Map<String, NodeUsage> nodes, Instant now) {
     synchronized (demand) {
       ScaleInCheck check =
           new ScaleInCheck(
               node,
-              known.nodes(),
-              demand.pending(pool, known.now()),
-              demand.sinceWanted(pool, known.now()),
-              demand.sinceLetGo(pool, known.now()),
+              nodes,
+              demand.pending(pool, now),
+              demand.sinceWanted(pool, now),
+              demand.sinceLetGo(pool, now),
               rules);
       ScaleInCheck.Answer answer = check.answer();
       if (answer.approved()) {
-        demand.letGo(pool, known.now());
+        demand.letGo(pool, now);
       }
       return answer;
     }

@@ -11,6 +11,7 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntBiFunction;
 
 /**
  * The limits that events of the calendar and windows of the schedule ask for. They narrow {@code
@@ -38,14 +39,34 @@ public final class CalendarLimits {
 
     /** Returns the highest minimum within a span, and a maximum that holds for all of it. */
     public Limits during(Instant from, Instant until) {
-      int min = lowest(calendar.events(), calendar.zone(), from, until);
+      return limits(
+          from,
+          until,
+          (event, zone) ->
+              event.start().atZone(zone).toInstant().isBefore(until)
+                      && event
+                          .end()
+                          .atZone(zone)
+                          .withLaterOffsetAtOverlap()
+                          .toInstant()
+                          .isAfter(from)
+                  ? event.leastReplicas()
+                  : 0);
+    }
+
+    /**
+     * @param floor the lowest count that an event in a time zone asks for
+     */
+    private Limits limits(
+        Instant from, Instant until, ToIntBiFunction<LocalCalendar.Event, ZoneId> floor) {
+      int min = lowest(calendar.events(), calendar.zone(), floor);
       int max = 0;
       ZoneId zone = schedule.flatMap(Schedule::zone).orElse(calendar.zone());
       LocalDateTime begin = LocalDateTime.ofInstant(from, zone);
       LocalDateTime end = LocalDateTime.ofInstant(until, zone);
       for (Schedule.Window window : schedule.map(Schedule::windows).orElse(List.of())) {
         List<LocalCalendar.Event> times = window.around(begin.toLocalDate(), calendar).toList();
-        min = Math.max(min, lowest(times, zone, from, until));
+        min = Math.max(min, lowest(times, zone, floor));
         if (times.stream()
             .anyMatch(time -> !begin.isBefore(time.start()) && !end.isAfter(time.end()))) {
           max = Math.max(max, window.limits().max());
@@ -55,13 +76,12 @@ public final class CalendarLimits {
     }
 
     private static int lowest(
-        List<LocalCalendar.Event> events, ZoneId zone, Instant from, Instant until) {
+        List<LocalCalendar.Event> events,
+        ZoneId zone,
+        ToIntBiFunction<LocalCalendar.Event, ZoneId> floor) {
       return events.stream()
           .filter(event -> event.leastReplicas() > 0)
-          .filter(event -> event.start().atZone(zone).toInstant().isBefore(until))
-          .filter(event ->
-              event.end().atZone(zone).withLaterOffsetAtOverlap().toInstant().isAfter(from))
-          .mapToInt(LocalCalendar.Event::leastReplicas)
+          .mapToInt(event -> floor.applyAsInt(event, zone))
           .max()
           .orElse(0);
     }
@@ -69,28 +89,12 @@ public final class CalendarLimits {
 
   /** Returns the limits for the answer to a request. */
   static Limits of(LocalCalendar calendar, PlanningContext context) {
-    int min = floor(calendar.events(), calendar.zone(), context);
-    int max = 0;
-    Optional<Schedule> schedule = context.parameters().schedule().flatMap(Schedule::parse);
-    ZoneId zone = schedule.flatMap(Schedule::zone).orElse(calendar.zone());
-    LocalDateTime now = LocalDateTime.ofInstant(context.now(), zone);
-    for (Schedule.Window window : schedule.map(Schedule::windows).orElse(List.of())) {
-      List<LocalCalendar.Event> times = window.around(now.toLocalDate(), calendar).toList();
-      min = Math.max(min, floor(times, zone, context));
-      if (times.stream()
-          .anyMatch(time -> !now.isBefore(time.start()) && now.isBefore(time.end()))) {
-        max = Math.max(max, window.limits().max());
-      }
-    }
-    return new Limits(min, max == 0 ? 0 : Math.max(min, max));
-  }
-
-  private static int floor(List<LocalCalendar.Event> events, ZoneId zone, PlanningContext context) {
-    return events.stream()
-        .filter(event -> event.leastReplicas() > 0)
-        .mapToInt(event -> floor(event, zone, context))
-        .max()
-        .orElse(0);
+    // The span is not empty, so that a window no longer holds at its end.
+    return new Ahead(calendar, context.parameters())
+        .limits(
+            context.now(),
+            context.now().plusNanos(1),
+            (event, zone) -> floor(event, zone, context));
   }
 
   private static int floor(LocalCalendar.Event event, ZoneId zone, PlanningContext context) {

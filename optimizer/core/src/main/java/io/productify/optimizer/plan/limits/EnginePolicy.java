@@ -50,57 +50,38 @@ record EnginePolicy(PolicyResolver policies) {
     PlanRequest.Counts counts = request.counts();
     int min = Math.max(counts.limits().min(), policy.min());
     if (policy.max() < Math.max(1, min)) {
-      policies
-          .warnings()
-          .accept(
-              "%s: min_replicas and max_replicas of the policy leave no count, and are ignored"
-                  .formatted(request.target().name()));
+      warn(request, "min_replicas and max_replicas of the policy leave no count, and are ignored");
       return request;
     }
     int max = policy.max() == counts.limits().ceiling() ? counts.limits().max() : policy.max();
-    return new PlanRequest(
-        request.target(),
-        request.check(),
-        new PlanRequest.Counts(counts.current(), counts.pending(), new Limits(min, max)),
-        request.options(),
-        request.reported());
+    return request.withLimits(new Limits(min, max));
   }
 
   private void nameUnused(PlanningContext context, Map<PolicyField, Object> fields) {
-    Set<String> unused =
-        UnusedSettings.of(
-            context.engine(), context.request().options().overrides().keySet(), fields);
+    PlanRequest request = context.request();
+    Set<Parameter> typed = request.options().overrides().keySet();
+    Set<String> unused = UnusedSettings.of(context.engine(), typed, fields);
     if (!unused.isEmpty()) {
-      policies
-          .warnings()
-          .accept(
-              "%s: the engine %s does not use %s"
-                  .formatted(
-                      context.target().name(), context.engine().name(), String.join(", ", unused)));
+      warn(
+          request,
+          "the engine %s does not use %s"
+              .formatted(context.engine().name(), String.join(", ", unused)));
     }
-    if (context.request().options().overrides().containsKey(Parameter.REFUSALS_ARE_OVERLOAD)
-        && NamedLoad.BUILT_IN.contains(context.target().identity().loadOrDefault().source())) {
-      policies
-          .warnings()
-          .accept(
-              "%s: refusals_are_overload has no effect, because this load has no statuses: name a source"
-                  .formatted(context.target().name()));
+    if (typed.contains(Parameter.REFUSALS_ARE_OVERLOAD)
+        && NamedLoad.BUILT_IN.contains(request.target().identity().loadOrDefault().source())) {
+      warn(
+          request,
+          "refusals_are_overload has no effect, because this load has no statuses: name a source");
     }
-    if (context.request().options().overrides().containsKey(Parameter.VANISHED_LOAD_HOLD)
-        && context.request().counts().limits().min() == 0) {
-      policies
-          .warnings()
-          .accept(
-              "%s: vanished_load_hold has no effect with a minimum of 0"
-                  .formatted(context.target().name()));
+    if (typed.contains(Parameter.VANISHED_LOAD_HOLD) && request.counts().limits().min() == 0) {
+      warn(request, "vanished_load_hold has no effect with a minimum of 0");
     }
-    if (context.request().options().overrides().containsKey(Parameter.LATENCY_PERCENT)
-        && context.parameters().latency().isEmpty()) {
-      policies
-          .warnings()
-          .accept(
-              "%s: latency_percent has no effect without latency_ms"
-                  .formatted(context.target().name()));
+    if (typed.contains(Parameter.LATENCY_PERCENT) && context.parameters().latency().isEmpty()) {
+      warn(request, "latency_percent has no effect without latency_ms");
     }
+  }
+
+  private void warn(PlanRequest request, String mistake) {
+    policies.warnings().accept(request.target().name() + ": " + mistake);
   }
 }

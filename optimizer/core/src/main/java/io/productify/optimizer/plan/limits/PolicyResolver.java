@@ -36,12 +36,7 @@ public record PolicyResolver(Supplier<PolicyCatalog> catalog, Consumer<String> w
         policy.min() < 1 || policy.min() > policy.max()
             ? new Limits(counts.limits().min(), counts.limits().clamp(highest))
             : new Limits(policy.min(), policy.max() == Limits.MAX_REPLICAS ? 0 : policy.max());
-    return new PlanRequest(
-        request.target(),
-        request.check(),
-        new PlanRequest.Counts(counts.current(), counts.pending(), limits),
-        request.options(),
-        request.reported());
+    return request.withLimits(limits);
   }
 
   /**

@@ -19,13 +19,9 @@ public record Horizon(int steps, int firstStep, int answerSteps, int stepSeconds
   /** Returns the horizon of a request. */
   public static Horizon of(int cacheSeconds, int stepSeconds, PlanningParameters parameters) {
     int first = Math.max(1, parameters.startupDelaySteps());
-    int answer = ceilDivide(cacheSeconds, stepSeconds);
-    int lookahead = ceilDivide(parameters.lookaheadSeconds(), stepSeconds);
+    int answer = Math.ceilDiv(cacheSeconds, stepSeconds);
+    int lookahead = Math.ceilDiv(parameters.lookaheadSeconds(), stepSeconds);
     return new Horizon(first + Math.max(answer, lookahead), first, answer, stepSeconds);
-  }
-
-  static int ceilDivide(int dividend, int divisor) {
-    return (dividend + divisor - 1) / divisor;
   }
 
   /** Returns the length of the whole plan, hours. */

@@ -12,7 +12,6 @@ import static java.time.temporal.ChronoUnit.SECONDS;
 
 import io.productify.control.NearestName;
 import io.productify.optimizer.load.source.LabelMatcher;
-import io.productify.optimizer.plan.demand.DemandModel.Demand.Risk;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
 import io.productify.optimizer.plan.engine.policy.SettingType;
 import java.time.Duration;
@@ -213,10 +212,5 @@ public enum Parameter {
     } catch (IllegalArgumentException e) {
       return Optional.of("it " + e.getMessage());
     }
-  }
-
-  /** Returns the value of {@link #RISK} as the demand's own type. */
-  static Risk risk(String name) {
-    return Risk.valueOf(name.toUpperCase(Locale.ROOT));
   }
 }

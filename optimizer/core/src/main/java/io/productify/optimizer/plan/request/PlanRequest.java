@@ -145,6 +145,11 @@ public record PlanRequest(
     return new PlanRequest(target, check, counts, options, facts);
   }
 
+  public PlanRequest withLimits(Limits limits) {
+    return new PlanRequest(
+        target, check, new Counts(counts.current, counts.pending, limits), options, reported);
+  }
+
   /** Returns the same request as a dry run. */
   public PlanRequest asDryRun() {
     Options dry =

@@ -57,7 +57,7 @@ public record PlanningContext(
   /** Returns this context with a learned startup time, unless the policy gives one. */
   public PlanningContext withLearnedStartup(int seconds) {
     return withStartupOf(
-        parameters.withLearnedStartup(Horizon.ceilDivide(seconds, horizon.stepSeconds())));
+        parameters.withLearnedStartup(Math.ceilDiv(seconds, horizon.stepSeconds())));
   }
 
   /** Returns this context with other parameters, and the horizon that their startup time needs. */
@@ -111,7 +111,7 @@ public record PlanningContext(
 
   /** Returns the steps from an order until the next one can take effect. */
   public int orderSteps() {
-    return Horizon.ceilDivide(request.reported().orderIntervalSeconds(), horizon.stepSeconds());
+    return Math.ceilDiv(request.reported().orderIntervalSeconds(), horizon.stepSeconds());
   }
 
   /** Returns the time limit of the solver, as far as the request has time left. */

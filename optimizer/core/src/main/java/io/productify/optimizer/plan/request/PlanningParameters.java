@@ -177,7 +177,7 @@ public final class PlanningParameters {
     if (delay == null || !(delay.value() instanceof Duration length)) {
       return this;
     }
-    int steps = Horizon.ceilDivide((int) length.toMillis(), 1000 * stepSeconds);
+    int steps = Math.ceilDiv((int) length.toMillis(), 1000 * stepSeconds);
     PlanningParameters rounded = new PlanningParameters(this);
     rounded.put(Parameter.STARTUP_DELAY, Math.min(LONGEST_STARTUP_STEPS, steps), delay.origin());
     return rounded;
@@ -318,7 +318,9 @@ public final class PlanningParameters {
 
   /** Returns the part of the demand's distribution to plan for. */
   public Risk risk() {
-    return flag(Parameter.RISK_AWARE) ? Parameter.risk(choice(Parameter.RISK)) : Risk.MEAN;
+    return flag(Parameter.RISK_AWARE)
+        ? Risk.valueOf(choice(Parameter.RISK).toUpperCase(Locale.ROOT))
+        : Risk.MEAN;
   }
 
   /** Returns the quantile of the upper band. */

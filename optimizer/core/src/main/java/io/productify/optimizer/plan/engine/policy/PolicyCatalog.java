@@ -56,20 +56,18 @@ public record PolicyCatalog(
       field.standard().ifPresent(value -> policy.put(field, value));
     }
     Map<String, Object> overrides = new HashMap<>(requested);
-    Optional<String> template =
-        Optional.ofNullable(overrides.remove(TEMPLATE))
-            .map(String::valueOf)
-            .or(() -> assigned(target));
+    overrides.remove(TEMPLATE);
     putLegal("defaults", defaults, policy, warnings);
-    template.ifPresent(name -> {
-      if (templates.containsKey(name)) {
-        putLegal("template " + name, templates.get(name), policy, warnings);
-      } else {
-        warnings.accept(
-            "%s names a template that is not in the policy file; the defaults apply"
-                .formatted(target.app()));
-      }
-    });
+    templateOf(target, requested)
+        .ifPresent(name -> {
+          if (templates.containsKey(name)) {
+            putLegal("template " + name, templates.get(name), policy, warnings);
+          } else {
+            warnings.accept(
+                "%s names a template that is not in the policy file; the defaults apply"
+                    .formatted(target.app()));
+          }
+        });
     putLegal("request of " + target.app(), overrides, policy, warnings);
     narrow(policy, limits);
     return policy;
@@ -78,11 +76,7 @@ public record PolicyCatalog(
   /** Returns a file that gives one application the same policy, and names nothing else. */
   public PolicyCatalog narrowedTo(ScalingTarget target, Map<String, Object> requested) {
     Map<String, Object> template =
-        Optional.ofNullable(requested.get(TEMPLATE))
-            .map(String::valueOf)
-            .or(() -> assigned(target))
-            .map(templates::get)
-            .orElse(Map.of());
+        templateOf(target, requested).map(templates::get).orElse(Map.of());
     Map<String, Object> legal = new HashMap<>();
     Stream.concat(defaults.entrySet().stream(), template.entrySet().stream())
         .filter(each ->
@@ -109,9 +103,12 @@ public record PolicyCatalog(
     return mistakes.stream().sorted().toList();
   }
 
-  private Optional<String> assigned(ScalingTarget target) {
+  /** Returns the template that a request names, or else the file. */
+  private Optional<String> templateOf(ScalingTarget target, Map<String, Object> requested) {
     String group = target.group().isEmpty() ? "-" : target.group();
-    return Optional.ofNullable(applications.get(group + "/" + target.name()))
+    return Optional.ofNullable(requested.get(TEMPLATE))
+        .map(String::valueOf)
+        .or(() -> Optional.ofNullable(applications.get(group + "/" + target.name())))
         .or(() -> Optional.ofNullable(applications.get(target.name())));
   }
 
