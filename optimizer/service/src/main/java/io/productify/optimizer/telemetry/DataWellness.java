@@ -2,7 +2,7 @@ package io.productify.optimizer.telemetry;
 
 import io.productify.optimizer.view.serving.ServingStates;
 import io.smallrye.health.api.Wellness;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Singleton;
 import org.eclipse.microprofile.health.HealthCheck;
 import org.eclipse.microprofile.health.HealthCheckResponse;
 
@@ -11,14 +11,8 @@ import org.eclipse.microprofile.health.HealthCheckResponse;
  * names none. It is always UP and not part of the readiness, because a restart does not help.
  */
 @Wellness
-@ApplicationScoped
-class DataWellness implements HealthCheck {
-
-  private final ServingStates book;
-
-  DataWellness(ServingStates book) {
-    this.book = book;
-  }
+@Singleton
+record DataWellness(ServingStates book) implements HealthCheck {
 
   @Override
   public HealthCheckResponse call() {

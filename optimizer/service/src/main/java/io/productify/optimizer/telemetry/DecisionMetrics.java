@@ -3,6 +3,7 @@ package io.productify.optimizer.telemetry;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.productify.optimizer.load.BoundedMap;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
@@ -16,16 +17,20 @@ import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.request.Stage;
 import io.productify.optimizer.plan.safety.SafePlan.Correction;
 import io.productify.optimizer.plan.safety.SafePlan.EngineFault;
+import io.productify.optimizer.view.serving.ServingState;
 import io.productify.optimizer.view.serving.ServingStates;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
@@ -56,19 +61,38 @@ public final class DecisionMetrics implements DecisionListener {
   };
 
   private final MeterRegistry meters;
+
+  /**
+   * Has the meters of applications. In a composite registry each would exist twice, which is 15 kB
+   * for an application.
+   */
+  private final MeterRegistry scraped;
+
   private final Map<String, Timer> timers = new ConcurrentHashMap<>();
   private final Map<Series, Counter> missing = new ConcurrentHashMap<>();
-  private final AppGauges gauges;
+
   private final ServingStates book;
   private final Set<String> logged =
       Collections.synchronizedSet(
           Collections.newSetFromMap(BoundedMap.leastRecentlyUsed(MAX_LOGGED)));
 
+  /**
+   * By group and application. When there are too many, the least recently served one loses its
+   * series.
+   */
+  private final Map<List<String>, ApplicationMeters> applications;
+
   DecisionMetrics(
       MeterRegistry meters, OptimizerConfig config, EngineRegistry engines, ServingStates book) {
+
     this.meters = meters;
+    this.scraped =
+        meters instanceof CompositeMeterRegistry all && all.getRegistries().size() == 1
+            ? all.getRegistries().iterator().next()
+            : meters;
     this.book = book;
-    this.gauges = new AppGauges(meters, config.servingCapacity());
+    this.applications =
+        BoundedMap.leastRecentlyUsed(config.servingCapacity(), ApplicationMeters::remove);
     Arrays.stream(Stage.values()).map(Stage::label).forEach(this::timer);
     timer(TOTAL);
     Series.exported().stream().forEach(this::missing);
@@ -85,7 +109,12 @@ public final class DecisionMetrics implements DecisionListener {
   @Override
   public void decided(Decision decision) {
     ScalingTarget target = decision.request().target();
-    gauges.show(decision, book.state(target.group(), target.app()));
+    Optional<ServingState> state = book.state(target.group(), target.app());
+    synchronized (applications) {
+      applications
+          .computeIfAbsent(key(target), _ -> new ApplicationMeters(scraped, decision))
+          .show(decision, state);
+    }
     decision
         .load()
         .ifPresent(load -> absent(load.collected().present()).forEach(Counter::increment));
@@ -93,14 +122,14 @@ public final class DecisionMetrics implements DecisionListener {
       replaced(decision.route().engine()).increment();
     }
     decision.plan().corrections().forEach(each -> corrections(each.kind()).increment());
-    decision.plan().notes().stream()
-        .map(Plan.Note::kind)
-        .filter(DecisionMetrics::isRemark)
-        .forEach(kind -> remarks(kind).increment());
-    decision.plan().notes().stream()
-        .filter(note -> note.kind() == Plan.Note.Kind.PRICES_RAISED)
-        .forEach(note ->
-            warn("%s in group '%s': %s".formatted(target.app(), target.group(), note.text())));
+    for (Plan.Note note : decision.plan().notes()) {
+      if (isRemark(note.kind())) {
+        remarks(note.kind()).increment();
+      }
+      if (note.kind() == Plan.Note.Kind.PRICES_RAISED) {
+        warn("%s in group '%s': %s".formatted(target.app(), target.group(), note.text()));
+      }
+    }
   }
 
   /** Logs a warning once. After {@value #MAX_LOGGED} others it may be logged again. */
@@ -123,7 +152,8 @@ public final class DecisionMetrics implements DecisionListener {
   @Override
   public void failed(DecisionSummary failure) {
     ScalingTarget target = failure.target();
-    gauges.showFailure(target, book.state(target.group(), target.app()));
+    book.state(target.group(), target.app())
+        .ifPresent(state -> ifShown(target, own -> own.showRequest(state)));
     if (failure.error().filter(ErrorCode.METRICS_UNAVAILABLE::equals).isPresent()) {
       missing(Series.REQUEST_RATE).increment();
     }
@@ -134,7 +164,18 @@ public final class DecisionMetrics implements DecisionListener {
     shadowPlans(shadow.engine(), shadow.outcome()).increment();
     double desired =
         shadow.planned().stream().findFirst().map(Integer::doubleValue).orElse(Double.NaN);
-    gauges.showShadow(shadow.target(), shadow.engine(), desired);
+    ifShown(shadow.target(), own -> own.showShadow(shadow.engine(), desired));
+  }
+
+  /** Changes the meters of an application, unless it has none or has lost them. */
+  private void ifShown(ScalingTarget target, Consumer<ApplicationMeters> change) {
+    synchronized (applications) {
+      Optional.ofNullable(applications.get(key(target))).ifPresent(change);
+    }
+  }
+
+  private static List<String> key(ScalingTarget target) {
+    return List.of(target.group(), target.app());
   }
 
   /** Logs a fault of an engine once, because it may occur with every request. */

@@ -4,6 +4,8 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.load.MetricsUnavailableException;
@@ -48,20 +50,22 @@ import org.junit.jupiter.api.Test;
 class DecisionMetricsTest {
 
   private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-  private final DecisionMetrics metrics =
-      new DecisionMetrics(
-          meters,
-          new SmallRyeConfigBuilder()
-              .withMapping(OptimizerConfig.class)
-              .withSources(
-                  new PropertiesConfigSource(
-                      Map.of("optimizer.serving-capacity", "2"), "test", 100))
-              .build()
-              .getConfigMapping(OptimizerConfig.class),
-          new EngineRegistry(
-              List.of(new Hold(), new Proportional()),
-              new EngineRegistry.Roles("hold", Optional.empty(), Set.of("proportional"))),
-          new ServingStates(2, new ApplicationRegistry(2, StateStore.NONE)));
+  private final DecisionMetrics metrics = metricsIn(meters);
+
+  private static DecisionMetrics metricsIn(MeterRegistry meters) {
+    return new DecisionMetrics(
+        meters,
+        new SmallRyeConfigBuilder()
+            .withMapping(OptimizerConfig.class)
+            .withSources(
+                new PropertiesConfigSource(Map.of("optimizer.serving-capacity", "2"), "test", 100))
+            .build()
+            .getConfigMapping(OptimizerConfig.class),
+        new EngineRegistry(
+            List.of(new Hold(), new Proportional()),
+            new EngineRegistry.Roles("hold", Optional.empty(), Set.of("proportional"))),
+        new ServingStates(2, new ApplicationRegistry(2, StateStore.NONE)));
+  }
 
   private static PlanRequest request(String app) {
     return request("web", app);
@@ -196,6 +200,17 @@ class DecisionMetricsTest {
     assertThat(meters.find("pfy_optimizer_desired_replicas").tag("app", "blog").gauge()).isNull();
     assertThat(gauge("desired_replicas", "shop")).isEqualTo(1);
     assertThat(gauge("desired_replicas", "wiki")).isEqualTo(1);
+  }
+
+  /** The service has such a registry. */
+  @Test
+  void anApplicationLosesAndRegainsItsSeriesInACompositeRegistry() {
+    DecisionMetrics composite = metricsIn(new CompositeMeterRegistry().add(meters));
+    List.of("shop", "blog", "wiki").forEach(app -> composite.decided(answer(request(app), 1)));
+    assertThat(meters.find("pfy_optimizer_desired_replicas").tag("app", "shop").gauge()).isNull();
+
+    composite.decided(answer(request("shop"), 4));
+    assertThat(gauge("desired_replicas", "shop")).isEqualTo(4);
   }
 
   @Test
