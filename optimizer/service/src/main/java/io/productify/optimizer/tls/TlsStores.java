@@ -6,17 +6,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.Signature;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.X509KeyManager;
@@ -45,80 +42,58 @@ record TlsStores(
    *     certificate
    */
   static TlsStores read(TlsFiles files, Vertx vertx) {
-    byte[] cert = read(TlsFiles.CERT_FILE, files.cert());
-    byte[] key = read(TlsFiles.KEY_FILE, files.key());
-    X509Certificate first = certificates(TlsFiles.CERT_FILE, files.cert(), cert).get(0);
-    PemKeyCertOptions options =
-        new PemKeyCertOptions().addCertValue(Buffer.buffer(cert)).addKeyValue(Buffer.buffer(key));
-    if (!belongTogether(first, privateKey(options, files.key(), vertx))) {
+    Buffer cert = read(TlsFiles.CERT_FILE, files.cert());
+    Buffer key = read(TlsFiles.KEY_FILE, files.key());
+    // The certificate is parsed alone first, so that a message names the right file.
+    certificates(TlsFiles.CERT_FILE, files.cert(), cert, vertx);
+    PemKeyCertOptions options = new PemKeyCertOptions().addCertValue(cert).addKeyValue(key);
+    KeyStore store;
+    X509Certificate first;
+    PrivateKey secret;
+    try {
+      store = options.loadKeyStore(vertx);
+      String alias = store.aliases().nextElement();
+      first = (X509Certificate) store.getCertificate(alias);
+      secret =
+          ((X509KeyManager) options.getKeyManagerFactory(vertx).getKeyManagers()[0])
+              .getPrivateKey(alias);
+    } catch (Exception e) {
+      throw invalid(
+          TlsFiles.KEY_FILE,
+          files.key(),
+          "must hold the private key of the certificate, RSA or EC, in PEM form without a password;"
+              + " openssl pkcs8 -topk8 -nocrypt converts other forms");
+    }
+    if (!belongTogether(first, secret)) {
       throw invalid(
           TlsFiles.KEY_FILE,
           files.key(),
           "is not the key of the first certificate in " + TlsFiles.CERT_FILE);
     }
-    Optional<TrustStoreAndTrustOptions> clientCa =
-        files.clientCa().map(authorities -> trusted(authorities, vertx));
-    try {
-      return new TlsStores(
-          first, new KeyStoreAndKeyCertOptions(options.loadKeyStore(vertx), options), clientCa);
-    } catch (Exception e) {
-      throw new IllegalStateException("this Java runtime cannot set up TLS", e);
-    }
+    String ca = TlsFiles.CLIENT_CA_FILE;
+    return new TlsStores(
+        first,
+        new KeyStoreAndKeyCertOptions(store, options),
+        files.clientCa().map(file -> certificates(ca, file, read(ca, file), vertx)));
   }
 
-  private static TrustStoreAndTrustOptions trusted(Path clientCa, Vertx vertx) {
-    byte[] authorities = read(TlsFiles.CLIENT_CA_FILE, clientCa);
-    certificates(TlsFiles.CLIENT_CA_FILE, clientCa, authorities);
-    PemTrustOptions options = new PemTrustOptions().addCertValue(Buffer.buffer(authorities));
+  private static TrustStoreAndTrustOptions certificates(
+      String key, Path file, Buffer pem, Vertx vertx) {
+    PemTrustOptions options = new PemTrustOptions().addCertValue(pem);
     try {
       return new TrustStoreAndTrustOptions(options.loadKeyStore(vertx), options);
     } catch (Exception e) {
-      throw invalid(TlsFiles.CLIENT_CA_FILE, clientCa, "must hold certificates in PEM form");
+      throw invalid(key, file, "must hold certificates in PEM form");
     }
   }
 
-  private static byte[] read(String key, Path file) {
+  private static Buffer read(String key, Path file) {
     try {
-      return Files.readAllBytes(file);
+      return Buffer.buffer(Files.readAllBytes(file));
     } catch (IOException e) {
       throw new IllegalArgumentException(
           "%s cannot be read: %s (%s)".formatted(key, file, e.getClass().getSimpleName()));
     }
-  }
-
-  private static List<X509Certificate> certificates(String key, Path file, byte[] pem) {
-    try {
-      List<X509Certificate> found =
-          CertificateFactory.getInstance("X.509")
-              .generateCertificates(new ByteArrayInputStream(pem))
-              .stream()
-              .map(X509Certificate.class::cast)
-              .toList();
-      if (!found.isEmpty()) {
-        return found;
-      }
-    } catch (CertificateException e) {
-      // The exception below is for every kind of invalid file.
-    }
-    throw invalid(key, file, "must hold certificates in PEM form");
-  }
-
-  private static PrivateKey privateKey(PemKeyCertOptions options, Path file, Vertx vertx) {
-    try {
-      X509KeyManager keys =
-          (X509KeyManager) options.getKeyManagerFactory(vertx).getKeyManagers()[0];
-      PrivateKey key = keys.getPrivateKey(options.loadKeyStore(vertx).aliases().nextElement());
-      if (key != null) {
-        return key;
-      }
-    } catch (Exception e) {
-      // The exception below is for every kind of invalid file.
-    }
-    throw invalid(
-        TlsFiles.KEY_FILE,
-        file,
-        "must hold the private key of the certificate, RSA or EC, in PEM form without a password;"
-            + " openssl pkcs8 -topk8 -nocrypt converts other forms");
   }
 
   private static boolean belongTogether(X509Certificate certificate, PrivateKey key) {
