@@ -16,7 +16,6 @@ import io.productify.optimizer.adapters.sql.StoreSize;
 import io.productify.optimizer.adapters.sql.WriterStatus;
 import io.productify.optimizer.api.console.Evidence;
 import io.productify.optimizer.pipeline.DecisionListener;
-import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.PlanningDispatcher;
 import io.productify.optimizer.pipeline.Recorder;
 import io.productify.optimizer.plan.request.DecisionStamp;
@@ -32,7 +31,6 @@ import io.productify.timeout.FixedTimeout;
 import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.runtime.StartupEvent;
 import jakarta.annotation.Priority;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
@@ -51,8 +49,8 @@ import java.util.function.ToLongFunction;
 import org.jboss.logging.Logger;
 
 /** Builds the decision log, and restores from it the state before a restart. */
-@ApplicationScoped
-class DecisionBeans {
+@Singleton
+record DecisionBeans(OptimizerConfig config) {
 
   private static final Logger LOG = Logger.getLogger(DecisionBeans.class);
 
@@ -62,17 +60,13 @@ class DecisionBeans {
   /** Longest delay of a stop by rows that are not written yet. */
   private static final Duration FLUSH = FixedTimeout.ofSeconds(5);
 
-  private final OptimizerConfig config;
-
-  DecisionBeans(OptimizerConfig config) {
-    this.config = config;
-  }
-
   /**
    * Returns a source of ids and times for decisions. An id is the time in milliseconds and 64
    * random bits, both in hexadecimal, so ids sort by time and are unique across instances.
    */
-  static Supplier<DecisionStamp> stamps(Clock clock) {
+  @Produces
+  @Singleton
+  Supplier<DecisionStamp> stamps(Clock clock) {
     SecureRandom random = new SecureRandom();
     return () -> {
       Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
@@ -81,12 +75,10 @@ class DecisionBeans {
     };
   }
 
-  /** The writer of the decision log; empty if the log is off. */
-  record Store(Optional<LogWriter> writer) {}
-
+  /** Returns the writer of the decision log; empty if the log is off. */
   @Produces
   @Singleton
-  Store store(Scheduler scheduler) {
+  Optional<LogWriter> store(Scheduler scheduler) {
     OptimizerConfig.DecisionKeys keys = config.decisions();
     Optional<Database> database =
         DecisionKeysReader.store(
@@ -103,29 +95,26 @@ class DecisionBeans {
                 config.recording().maxMegabytes()),
             config.servingCapacity(),
             FLUSH);
-    return new Store(
-        database.map(place -> new LogWriter(place, settings, scheduler, scheduler::nanoTime)));
+    return database.map(place -> new LogWriter(place, settings, scheduler, scheduler::nanoTime));
   }
 
-  void close(@Disposes Store store) {
-    store.writer().ifPresent(LogWriter::close);
+  void close(@Disposes Optional<LogWriter> store) {
+    store.ifPresent(LogWriter::close);
   }
 
   @Produces
   @Singleton
-  DecisionLog log(Store store) {
+  DecisionLog log(Optional<LogWriter> store) {
     return store
-        .writer()
         .<DecisionLog>map(writer -> new SqlDecisionLog(writer.database()))
         .orElse(DecisionLog.OFF);
   }
 
   @Produces
   @Singleton
-  Recorder inputs(Store store) {
+  Recorder inputs(Optional<LogWriter> store) {
     Set<String> names = config.recording().applications().orElse(Set.of());
     return store
-        .writer()
         .filter(any -> config.recording().maxMegabytes() > 0)
         .<Recorder>map(writer -> new FlightRecorder(names, writer::offer))
         .orElse(Recorder.NONE);
@@ -133,39 +122,18 @@ class DecisionBeans {
 
   @Produces
   @Singleton
-  RecordingWriter recordings(Store store, DecisionLog log, Evidence evidence) {
+  RecordingWriter recordings(Optional<LogWriter> store, DecisionLog log, Evidence evidence) {
     return new RecordingWriter(
         log,
-        store
-            .writer()
-            .<FrameStore>map(writer -> new FrameTable(writer.database()))
-            .orElse(FrameStore.NONE),
+        store.<FrameStore>map(writer -> new FrameTable(writer.database())).orElse(FrameStore.NONE),
         evidence.store(),
         EngineWiring::freshForBacktest);
   }
 
   @Produces
   @Singleton
-  DecisionLog.OutcomeSink outcomes(Store store) {
-    return (id, outcome) -> store.writer().ifPresent(writer -> writer.add(id, outcome));
-  }
-
-  @Produces
-  @Singleton
-  DecisionLog.EventSink events(Store store, Clock clock) {
-    Supplier<DecisionStamp> stamps = stamps(clock);
-    return (target, check, counts, reason) ->
-        store
-            .writer()
-            .ifPresent(writer ->
-                writer.add(DecisionSummary.ofEvent(stamps.get(), target, check, counts, reason)));
-  }
-
-  @Produces
-  @Singleton
-  DecisionListener recorder(Store store, ApplicationRegistry states) {
+  DecisionListener recorder(Optional<LogWriter> store, ApplicationRegistry states) {
     return store
-        .writer()
         .<DecisionListener>map(log -> new DecisionRecorder(log, states))
         .orElseGet(() -> DecisionListener.all(List.of()));
   }
@@ -189,17 +157,15 @@ class DecisionBeans {
   void begin(
       @Observes @Priority(FIRST) StartupEvent started,
       PlanningDispatcher everything,
-      Store store,
+      Optional<LogWriter> store,
       ApplicationRegistry states,
       MeterRegistry meters,
       Clock clock) {
-    store
-        .writer()
-        .ifPresent(writer -> {
-          show(writer, meters);
-          writer.whenEmpty(() -> states.saveAgain(clock.instant()));
-          writer.start(states::restore);
-        });
+    store.ifPresent(writer -> {
+      show(writer, meters);
+      writer.whenEmpty(() -> states.saveAgain(clock.instant()));
+      writer.start(states::restore);
+    });
   }
 
   private static void show(LogWriter writer, MeterRegistry meters) {
@@ -248,9 +214,9 @@ class DecisionBeans {
 
   @Produces
   @Singleton
-  StateStore stateStore(Store store, PlanningBeans.Threads threads, Scheduler scheduler) {
+  StateStore stateStore(
+      Optional<LogWriter> store, PlanningBeans.Threads threads, Scheduler scheduler) {
     return store
-        .writer()
         .<StateStore>map(writer ->
             new SqlStateStore(writer, threads.late(), config.requestTimeoutMs(), scheduler))
         .orElse(StateStore.NONE);
@@ -266,9 +232,8 @@ class DecisionBeans {
    * Waits at most as long as a request may take, so that the first request finds the restored
    * state.
    */
-  void await(@Observes @Priority(LAST) StartupEvent started, Store store) {
+  void await(@Observes @Priority(LAST) StartupEvent started, Optional<LogWriter> store) {
     store
-        .writer()
         .filter(writer -> writer.awaitRestored(Duration.ofMillis(config.requestTimeoutMs())))
         .ifPresent(writer -> LOG.infof("decision log: %s", writer.database().place()));
   }

@@ -13,7 +13,6 @@ import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.wiring.EngineWiring;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.quarkus.arc.All;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -24,14 +23,8 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /** The beans of the engines, their shadows and the commit. */
-@ApplicationScoped
-class EngineBeans {
-
-  private final OptimizerConfig config;
-
-  EngineBeans(OptimizerConfig config) {
-    this.config = config;
-  }
+@Singleton
+record EngineBeans(OptimizerConfig config) {
 
   @Produces
   @Singleton

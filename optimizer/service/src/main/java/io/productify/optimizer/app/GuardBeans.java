@@ -22,7 +22,6 @@ import io.productify.optimizer.wiring.PrometheusWiring;
 import io.productify.optimizer.wiring.Wiring;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.vertx.mutiny.core.Vertx;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -33,20 +32,14 @@ import java.util.function.Supplier;
 import org.eclipse.microprofile.health.Readiness;
 
 /** Builds the sources of signals and nodes, and the demand for nodes. */
-@ApplicationScoped
-class GuardBeans {
+@Singleton
+record GuardBeans(OptimizerConfig config) {
 
   private static final Duration NOMAD_RETRY = Duration.ofSeconds(5);
   private static final Duration FORGET_DEMAND = Duration.ofMinutes(10);
 
   /** The pages of the console send Prometheus no more than the report does. */
   private static final int CONSOLE_QUERIES_PER_SECOND = 10;
-
-  private final OptimizerConfig config;
-
-  GuardBeans(OptimizerConfig config) {
-    this.config = config;
-  }
 
   @Produces
   @Singleton
@@ -112,7 +105,7 @@ class GuardBeans {
   NodeDemand nodeDemand(MeterRegistry meters, Clock clock) {
     // Checked here, so that an invalid key stops the start and not the first request.
     scaleInRules();
-    return new NodeDemand(poolRules(), (book, pool) -> show(meters, clock, new Pool(book, pool)));
+    return new NodeDemand(poolRules(), (book, pool) -> show(meters, clock, book, pool));
   }
 
   private PoolRules poolRules() {
@@ -144,25 +137,16 @@ class GuardBeans {
     }
   }
 
-  /** A pool of nodes for its two gauges. */
-  private record Pool(NodeDemand book, String name) {}
-
-  private static void show(MeterRegistry meters, Clock clock, Pool pool) {
-    Gauge.builder(
-            "pfy_host_capacity_wanted",
-            pool,
-            one -> one.book().wanted(one.name(), clock.instant()) ? 1 : 0)
+  private static void show(MeterRegistry meters, Clock clock, NodeDemand book, String pool) {
+    Gauge.builder("pfy_host_capacity_wanted", () -> book.wanted(pool, clock.instant()) ? 1 : 0)
         .description("whether the pool needs more nodes: 1 or 0")
-        .tag("pool", pool.name())
-        .strongReference(true)
+        .tag("pool", pool)
         .register(meters);
     Gauge.builder(
             "pfy_host_capacity_shortfall_replicas",
-            pool,
-            one -> one.book().shortfallReplicas(one.name(), clock.instant()))
+            () -> book.shortfallReplicas(pool, clock.instant()))
         .description("replicas of the pool that wait for nodes")
-        .tag("pool", pool.name())
-        .strongReference(true)
+        .tag("pool", pool)
         .register(meters);
   }
 

@@ -12,7 +12,6 @@ import io.productify.optimizer.wiring.PrometheusWiring;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.quarkus.runtime.Startup;
 import io.vertx.mutiny.core.Vertx;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Disposes;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
@@ -21,17 +20,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Builds the load sources, and the search for loads that the console shows. */
-@ApplicationScoped
-class LoadBeans {
+@Singleton
+record LoadBeans(OptimizerConfig config) {
 
   /** A query over all applications takes longer than that of a plan, and no plan waits for it. */
   private static final int SEARCH_TIMEOUT_MS = 8000;
-
-  private final OptimizerConfig config;
-
-  LoadBeans(OptimizerConfig config) {
-    this.config = config;
-  }
 
   @Produces
   @Singleton

@@ -23,6 +23,7 @@ import io.productify.optimizer.pipeline.PlanningPipeline;
 import io.productify.optimizer.pipeline.Recorder;
 import io.productify.optimizer.pipeline.SignalCollector;
 import io.productify.optimizer.plan.engine.EngineRegistry;
+import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.PlanningSettings;
 import io.productify.optimizer.plan.safety.SafetyShell;
 import io.productify.optimizer.state.ApplicationRegistry;
@@ -50,6 +51,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.health.Readiness;
 
 /** The beans of the dispatcher and the stages of planning. */
@@ -146,7 +148,7 @@ class PlanningBeans {
   PlanningDispatcher dispatcher(
       PlanningPipeline pipeline,
       Threads threads,
-      Clock clock,
+      Supplier<DecisionStamp> stamps,
       Scheduler scheduler,
       Recorder recorder,
       MeterRegistry meters) {
@@ -154,7 +156,7 @@ class PlanningBeans {
         new PlanningDispatcher(
                 pipeline,
                 wiring.bounds(),
-                new PlanningDispatcher.Clocks(DecisionBeans.stamps(clock), scheduler),
+                new PlanningDispatcher.Clocks(stamps, scheduler),
                 threads.late())
             .through(recorder);
     Gauge.builder("pfy_optimizer_requests_under_way", dispatcher, PlanningDispatcher::underWay)

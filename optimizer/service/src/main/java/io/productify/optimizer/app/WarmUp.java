@@ -14,8 +14,8 @@ import io.productify.optimizer.wiring.PrometheusWiring;
 import io.productify.optimizer.wiring.Secrets;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.quarkus.runtime.StartupEvent;
-import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
+import jakarta.inject.Singleton;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -27,9 +27,11 @@ import org.jspecify.annotations.Nullable;
  * Prepares the service at the start. All parts are built, so that an invalid configuration stops
  * the start. One query and some model fits open connections and load classes, so that the first
  * request is fast.
+ *
+ * @param everything injected only to build it with all its parts
  */
-@ApplicationScoped
-class WarmUp {
+@Singleton
+record WarmUp(PlanningDispatcher everything, MetricsSource source, PlanningBeans.Threads threads) {
 
   private static final Logger LOG = Logger.getLogger(WarmUp.class);
 
@@ -40,17 +42,6 @@ class WarmUp {
 
   private static final int POINTS = 960;
   private static final int HORIZON_STEPS = 41;
-
-  private final MetricsSource source;
-  private final PlanningBeans.Threads threads;
-
-  /**
-   * @param everything injected only to build it with all its parts
-   */
-  WarmUp(PlanningDispatcher everything, MetricsSource source, PlanningBeans.Threads threads) {
-    this.source = source;
-    this.threads = threads;
-  }
 
   void start(@Observes StartupEvent started, Clock clock, OptimizerConfig config) {
     if (Secrets.tokens(config).get().isEmpty()) {

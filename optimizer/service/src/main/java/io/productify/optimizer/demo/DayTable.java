@@ -54,7 +54,9 @@ final class DayTable {
   /** Prints a step if it is worth a line: now and then, at events, and when our count jumps. */
   void row(int step, double[] replicas) {
     boolean early =
-        step > 0 && replicas[step] > replicas[step - 1] + 2 && replicas[step] > 3 * needed(step);
+        step > 0
+            && replicas[step] > replicas[step - 1] + 2
+            && replicas[step] > 3 * day.needed(step);
     Optional<String> event =
         early ? Optional.of("replicas run before the load") : day.eventOf(step);
     boolean due = step % (STEPS_AN_HOUR * (terminal.isRich() ? 1 : 4)) == 0;
@@ -67,13 +69,9 @@ final class DayTable {
             .formatted(
                 Day.timeOf(step),
                 Math.round(day.load(step)),
-                cell((int) replicas[step], needed(step)),
-                cell((int) rule.replicas()[step], needed(step)))
+                cell((int) replicas[step], day.needed(step)),
+                cell((int) rule.replicas()[step], day.needed(step)))
             .stripTrailing());
-  }
-
-  private int needed(int step) {
-    return day.needed(step);
   }
 
   private String cell(int running, int needed) {

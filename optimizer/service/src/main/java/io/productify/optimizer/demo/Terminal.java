@@ -2,6 +2,7 @@ package io.productify.optimizer.demo;
 
 import java.io.Console;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -29,7 +30,7 @@ final class Terminal {
 
   /** Returns the terminal of this process. */
   static Terminal ofSystem() {
-    return new Terminal(System.out, System.getenv(), outputIsTerminal() ? columns().orElse(0) : 0);
+    return new Terminal(System.out, System.getenv(), outputIsTerminal() ? columns() : 0);
   }
 
   /** The colour of a text. */
@@ -65,25 +66,17 @@ final class Terminal {
     return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
   }
 
-  private static Optional<Integer> columns() {
-    ProcessBuilder probe = new ProcessBuilder("stty", "size");
-    return run(probe.redirectInput(ProcessBuilder.Redirect.INHERIT))
-        .map(SIZE::matcher)
-        .filter(Matcher::matches)
-        .map(size -> Integer.valueOf(size.group(1)));
-  }
-
-  /** Returns the output of a program, if it succeeded. */
-  private static Optional<String> run(ProcessBuilder builder) {
-    try {
-      Process process = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
-      String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      return process.waitFor() == 0 ? Optional.of(text) : Optional.empty();
+  /** Returns the width that {@code stty} tells; 0 if it fails. */
+  private static int columns() {
+    ProcessBuilder probe =
+        new ProcessBuilder("stty", "size")
+            .redirectInput(ProcessBuilder.Redirect.INHERIT)
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    try (InputStream output = probe.start().getInputStream()) {
+      Matcher size = SIZE.matcher(new String(output.readAllBytes(), StandardCharsets.UTF_8));
+      return size.matches() ? Integer.parseInt(size.group(1)) : 0;
     } catch (IOException e) {
-      return Optional.empty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
+      return 0;
     }
   }
 }

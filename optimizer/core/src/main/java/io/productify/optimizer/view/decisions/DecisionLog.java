@@ -1,8 +1,6 @@
 package io.productify.optimizer.view.decisions;
 
-import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.DecisionSummary;
-import io.productify.optimizer.plan.request.PlanRequest;
 import java.util.Optional;
 
 /** Port: reads the decision log. Every method may take as long as a database does. */
@@ -40,17 +38,4 @@ public interface DecisionLog {
    * @throws LogUnavailableException if the log cannot be read
    */
   Optional<DecisionSummary> decision(String id);
-
-  /** Port: adds what a caller did without a plan to the log, without waiting. */
-  @FunctionalInterface
-  interface EventSink {
-    void add(
-        ScalingTarget target, PlanRequest.Check check, PlanRequest.Counts counts, String reason);
-  }
-
-  /** Port: adds outcomes to the log without waiting. One for an unknown decision is ignored. */
-  @FunctionalInterface
-  interface OutcomeSink {
-    void add(String decisionId, DecisionSummary.Outcome outcome);
-  }
 }

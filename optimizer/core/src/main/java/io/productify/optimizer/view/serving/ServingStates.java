@@ -167,8 +167,13 @@ public final class ServingStates implements DecisionListener {
     return known(group, app).filter(Application::wasAsked).map(Application::state);
   }
 
-  /** Returns the state of the application with a key, else of the only one with such a name. */
-  public Optional<ServingState> find(String group, String keyOrName) {
+  /**
+   * Returns the state of the application with a key, else of the only one with such a name.
+   *
+   * @param inPath its group; {@code -} stands for the empty one
+   */
+  public Optional<ServingState> find(String inPath, String keyOrName) {
+    String group = inPath.equals("-") ? "" : inPath;
     return state(group, keyOrName)
         .or(() -> {
           List<ServingState> named =

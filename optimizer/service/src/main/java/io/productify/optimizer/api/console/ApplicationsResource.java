@@ -13,9 +13,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Clock;
@@ -28,17 +26,14 @@ import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 
 /**
  * {@code GET /applications}: the data of the console. Runs on worker threads, beside the planning.
  */
 @Path("/applications")
-@SecurityRequirement(name = "bearer")
 public final class ApplicationsResource {
 
   private static final String STATUS = "^(trouble|short|holding|growing|shrinking|steady|off)$";
@@ -60,7 +55,6 @@ public final class ApplicationsResource {
   }
 
   @GET
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "overview",
       summary = "Lists the applications, worst first, with sums over all of them.")
@@ -85,11 +79,9 @@ public final class ApplicationsResource {
       in = ParameterIn.QUERY,
       description = "Value of `next` from the previous page.",
       schema = @Schema(type = SchemaType.STRING, pattern = AFTER))
-  @APIResponse(responseCode = "422", description = "A parameter is wrong.")
   @APIResponse(
       responseCode = "200",
-      description = "The applications of this page, each with its last two hours.",
-      content = @Content(schema = @Schema(implementation = ApplicationsResponse.class)))
+      description = "The applications of this page, each with its last two hours.")
   public ApplicationsResponse all(@Context UriInfo asked) {
     return page(asked.getQueryParameters());
   }
@@ -153,7 +145,6 @@ public final class ApplicationsResource {
 
   @GET
   @Path("/{group}/{app}")
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "story",
       summary = "Shows the last 24 hours and the plan of one application.")
@@ -162,8 +153,7 @@ public final class ApplicationsResource {
       description = "The application was never served, or not for a long time.")
   @APIResponse(
       responseCode = "200",
-      description = "The application, compared with a reactive rule and a fixed count.",
-      content = @Content(schema = @Schema(implementation = ApplicationBody.class)))
+      description = "The application, compared with a reactive rule and a fixed count.")
   public ApplicationBody one(
       @Parameter(description = "Task group. An empty one is written as `-`.", example = "web")
           @PathParam("group")
@@ -173,7 +163,7 @@ public final class ApplicationsResource {
               example = "shop")
           @PathParam("app")
           String app) {
-    return book.find(group.equals("-") ? "" : group, app)
+    return book.find(group, app)
         .map(state ->
             ApplicationBody.of(
                 state, clock.instant(), evidence.simulated(), recorder.records(state.target())))
@@ -182,7 +172,6 @@ public final class ApplicationsResource {
 
   @GET
   @Path("/{group}/{app}/week")
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "week",
       summary = "Reads the last week of one application from Prometheus.")
@@ -192,8 +181,7 @@ public final class ApplicationsResource {
   @APIResponse(responseCode = "503", description = "Prometheus cannot be read.")
   @APIResponse(
       responseCode = "200",
-      description = "Load, replicas and failed requests of each hour.",
-      content = @Content(schema = @Schema(implementation = WeekBody.class)))
+      description = "Load, replicas and failed requests of each hour.")
   public WeekBody week(
       @Parameter(description = "Task group. An empty one is written as `-`.", example = "web")
           @PathParam("group")
@@ -201,8 +189,7 @@ public final class ApplicationsResource {
       @Parameter(description = "Key or name of the application.", example = "shop")
           @PathParam("app")
           String app) {
-    ServingState state =
-        book.find(group.equals("-") ? "" : group, app).orElseThrow(NotFoundException::new);
+    ServingState state = book.find(group, app).orElseThrow(NotFoundException::new);
     Orchestrator orchestrator = Orchestrator.ofSource(state.newest().check().source());
     LastWeek week =
         evidence

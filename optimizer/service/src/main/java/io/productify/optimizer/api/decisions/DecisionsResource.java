@@ -6,22 +6,17 @@ import io.productify.optimizer.view.decisions.DecisionLog;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.UriInfo;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 
 /** {@code GET /decisions}: the decision log, newest first. */
 @Path("/decisions")
-@SecurityRequirement(name = "bearer")
 public final class DecisionsResource {
 
   private final DecisionLog log;
@@ -33,7 +28,6 @@ public final class DecisionsResource {
   /** Runs on a worker thread, because the database may be slow. */
   @GET
   @Blocking
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(operationId = "decisions", summary = "Lists decisions, the newest first.")
   @Parameter(
       name = "group",
@@ -74,12 +68,8 @@ public final class DecisionsResource {
       in = ParameterIn.QUERY,
       description = "Value of `next` from the previous page.",
       schema = @Schema(type = SchemaType.STRING, pattern = DecisionParameters.AFTER))
-  @APIResponse(responseCode = "422", description = "A parameter is wrong.")
   @APIResponse(responseCode = "503", description = "The log cannot be read, or it is off.")
-  @APIResponse(
-      responseCode = "200",
-      description = "The decisions of this page.",
-      content = @Content(schema = @Schema(implementation = DecisionsResponse.class)))
+  @APIResponse(responseCode = "200", description = "The decisions of this page.")
   public DecisionsResponse decisions(@Context UriInfo asked) {
     return DecisionsResponse.of(
         log.find(DecisionParameters.read(new QueryParameters(asked.getQueryParameters()))));

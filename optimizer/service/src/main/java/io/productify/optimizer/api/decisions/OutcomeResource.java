@@ -1,9 +1,9 @@
 package io.productify.optimizer.api.decisions;
 
+import io.productify.optimizer.adapters.sql.LogWriter;
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.view.Excerpt;
-import io.productify.optimizer.view.decisions.DecisionLog;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.validation.constraints.Max;
 import jakarta.validation.constraints.Min;
@@ -14,28 +14,25 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.MediaType;
 import java.util.Objects;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBodySchema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 import org.jspecify.annotations.Nullable;
 
 /** {@code POST /decisions/{id}/outcome}: the result of a decision. */
 @Path("/decisions/{id}/outcome")
-@SecurityRequirement(name = "bearer")
 public final class OutcomeResource {
 
   private static final String COUNT = "must be 0 to 100000";
   private static final int LONGEST_ERROR = 500;
 
-  private final DecisionLog.OutcomeSink outcomes;
+  private final Optional<LogWriter> log;
   private final RequestReader reader;
 
-  OutcomeResource(DecisionLog.OutcomeSink outcomes, RequestReader reader) {
-    this.outcomes = outcomes;
+  OutcomeResource(Optional<LogWriter> log, RequestReader reader) {
+    this.log = log;
     this.reader = reader;
   }
 
@@ -70,13 +67,10 @@ public final class OutcomeResource {
   @Operation(
       operationId = "outcome",
       summary = "Adds the result of applying a decision to the log.")
-  @RequestBody(
-      required = true,
-      content = @Content(schema = @Schema(implementation = OutcomeReport.class)))
+  @RequestBodySchema(OutcomeReport.class)
   @APIResponse(
       responseCode = "204",
       description = "The outcome will be written, if the log has the decision.")
-  @APIResponse(responseCode = "400", description = "The body is not valid JSON of this schema.")
   @APIResponse(responseCode = "404", description = "The path names no decision.")
   @APIResponse(responseCode = "422", description = "A count is missing or out of range.")
   public void outcome(
@@ -84,10 +78,10 @@ public final class OutcomeResource {
       byte[] body) {
     OutcomeReport report = reader.valid(body, OutcomeReport.class);
     String error = Excerpt.of(Objects.requireNonNullElse(report.error(), ""), LONGEST_ERROR);
-    outcomes.add(
-        Excerpt.of(id),
+    DecisionSummary.Outcome outcome =
         new DecisionSummary.Outcome(
-            count(report.before()), count(report.asked()), count(report.after()), error));
+            count(report.before()), count(report.asked()), count(report.after()), error);
+    log.ifPresent(writer -> writer.add(Excerpt.of(id), outcome));
   }
 
   private static int count(@Nullable Long checked) {

@@ -24,11 +24,9 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 
 /** {@code GET /recording}: the file of {@code optimizer record}. */
 @Path(RequestGuard.RECORDING)
-@SecurityRequirement(name = "bearer")
 public final class RecordingResource {
 
   private final RecordingWriter writer;
@@ -74,7 +72,6 @@ public final class RecordingResource {
       responseCode = "404",
       description =
           "The log has no decision of it until then, or several applications have this name.")
-  @APIResponse(responseCode = "422", description = "A parameter is wrong.")
   @APIResponse(
       responseCode = "503",
       description = "The log cannot be read, or another recording is being made.")

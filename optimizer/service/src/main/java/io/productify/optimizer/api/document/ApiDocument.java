@@ -11,18 +11,13 @@ import io.productify.optimizer.api.console.ApplicationBody;
 import io.productify.optimizer.api.console.ApplicationsResponse;
 import io.productify.optimizer.api.console.WeekBody;
 import io.productify.optimizer.api.decisions.OutcomeResource;
-import io.productify.optimizer.api.loads.LinksBody;
 import io.productify.optimizer.api.loads.LoadMatchResource;
 import io.productify.optimizer.api.loads.LoadsResource;
 import io.productify.optimizer.api.loads.PodLoadsResource;
-import io.productify.optimizer.api.plan.AssistBody;
 import io.productify.optimizer.api.plan.EventsResource;
 import io.productify.optimizer.api.plan.HostsResource;
-import io.productify.optimizer.api.plan.NodeReport;
-import io.productify.optimizer.api.plan.ObservationBody;
 import io.productify.optimizer.api.plan.OptimizeRequest;
 import io.productify.optimizer.api.plan.OptimizeResponse;
-import io.productify.optimizer.api.plan.SignalsBody;
 import io.productify.optimizer.api.serving.ModelsResponse;
 import io.productify.optimizer.api.serving.ServingBody;
 import io.productify.optimizer.api.serving.ServingsResponse;
@@ -35,12 +30,13 @@ import java.lang.reflect.AnnotatedParameterizedType;
 import java.lang.reflect.AnnotatedType;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.OASFilter;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
@@ -61,69 +57,53 @@ public final class ApiDocument implements OASFilter {
   private static final ObjectMapper JSON =
       new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE);
 
-  private static final List<Class<?>> BODIES =
+  /** In these and in their parts, only the fields with {@code @NotNull} are required. */
+  private static final List<Class<?>> REQUESTS =
       List.of(
           OptimizeRequest.class,
           HostsResource.Request.class,
+          LoadMatchResource.WorkloadRequest.class,
+          PodLoadsResource.PodLoadsRequest.class,
+          OutcomeResource.OutcomeReport.class,
+          EventsResource.EventReport.class);
+
+  private static final List<Class<?>> RESPONSES =
+      List.of(
           OptimizeResponse.class,
+          HostsResource.Response.class,
           ModelsResponse.class,
           LoadsResource.LoadsResponse.class,
-          LoadMatchResource.WorkloadRequest.class,
           LoadMatchResource.WorkloadLoadResponse.class,
-          PodLoadsResource.PodLoadsRequest.class,
           PodLoadsResource.PodLoadsResponse.class,
           ServingsResponse.class,
           ServingBody.class,
           ApplicationsResponse.class,
           ApplicationBody.class,
           WeekBody.class,
-          DecisionsResponse.class,
-          OutcomeResource.OutcomeReport.class,
-          EventsResource.EventReport.class,
-          HostsResource.Response.class);
-
-  /** Bodies of requests, in which only the fields with {@code @NotNull} are required. */
-  private static final List<Class<?>> SENT =
-      List.of(
-          OptimizeRequest.class,
-          OptimizeRequest.Check.class,
-          OptimizeRequest.Sample.class,
-          OptimizeRequest.AllocationBody.class,
-          SignalsBody.class,
-          ObservationBody.class,
-          AssistBody.class,
-          AssistBody.SurplusBody.class,
-          LinksBody.class,
-          LinksBody.LinkedService.class,
-          LinksBody.LinkedRoute.class,
-          PodLoadsResource.PodLoadsRequest.class,
-          LoadMatchResource.WorkloadRequest.class,
-          HostsResource.NodeBody.class,
-          NodeReport.class,
-          EventsResource.EventReport.class,
-          OutcomeResource.OutcomeReport.class,
-          HostsResource.Request.class);
+          DecisionsResponse.class);
 
   @Override
   public void filterOpenAPI(OpenAPI document) {
     Map<String, Schema> schemas = document.getComponents().getSchemas();
-    List<Class<?>> done = new ArrayList<>();
-    BODIES.forEach(body -> complete(schemas, JSON.constructType(body), done));
+    Set<Class<?>> done = new HashSet<>();
+    // A record that responses repeat from a request keeps the rules of the request.
+    REQUESTS.forEach(body -> complete(schemas, JSON.constructType(body), true, done));
+    RESPONSES.forEach(body -> complete(schemas, JSON.constructType(body), false, done));
     named(schemas, "OptimizeRequest").addProperty("overrides", overrides());
     named(schemas, "Sample").setAnyOf(samples());
     ErrorDocument.addTo(document);
   }
 
   /** Completes the schema of a record and of the records in it. */
-  private static void complete(Map<String, Schema> schemas, JavaType type, List<Class<?>> done) {
+  private static void complete(
+      Map<String, Schema> schemas, JavaType type, boolean sent, Set<Class<?>> done) {
     if (type.getContentType() != null) {
-      complete(schemas, type.getContentType(), done);
+      complete(schemas, type.getContentType(), sent, done);
     }
     Class<?> body = type.getRawClass();
-    if (!body.isRecord() || done.contains(body)) {
+    if (!body.isRecord() || !done.add(body)) {
       return;
     }
-    done.add(body);
     Schema schema = named(schemas, schemaName(body));
     BeanDescription bean = JSON.getSerializationConfig().introspect(type);
     schema.setRequired(null);
@@ -135,17 +115,15 @@ public final class ApiDocument implements OASFilter {
                   .getValueInclusion()
               == JsonInclude.Include.NON_NULL;
       boolean demanded = declared.isAnnotationPresent(NotNull.class);
-      if (SENT.contains(body) ? demanded : !leftOut) {
+      if (sent ? demanded : !leftOut) {
         schema.addRequired(property.getName());
       }
       boolean orNull =
-          declared.isAnnotationPresent(Nullable.class)
-              && !demanded
-              && (SENT.contains(body) || !leftOut);
+          declared.isAnnotationPresent(Nullable.class) && !demanded && (sent || !leftOut);
       Schema value = named(schema.getProperties(), property.getName());
       allowNullsIn(value, declared);
       schema.addProperty(property.getName(), orNull ? orNull(value) : value);
-      complete(schemas, property.getPrimaryType(), done);
+      complete(schemas, property.getPrimaryType(), sent, done);
     }
   }
 

@@ -4,11 +4,15 @@ import io.productify.optimizer.pipeline.ErrorCode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.OASFactory;
 import org.eclipse.microprofile.openapi.models.OpenAPI;
 import org.eclipse.microprofile.openapi.models.Operation;
 import org.eclipse.microprofile.openapi.models.media.Schema;
 import org.eclipse.microprofile.openapi.models.media.Schema.SchemaType;
+import org.eclipse.microprofile.openapi.models.parameters.Parameter;
+import org.eclipse.microprofile.openapi.models.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.models.responses.APIResponses;
 
 /**
@@ -74,20 +78,29 @@ final class ErrorDocument {
     return OASFactory.createSchema().addType(type).description(description);
   }
 
-  /** Adds the errors that any request can end in, and gives every error its body. */
+  /** Adds the token that every route needs and the errors that routes share, each with its body. */
   private static void describe(Operation operation) {
     APIResponses responses = operation.getResponses();
+    RequestBody body = operation.getRequestBody();
+    if (body != null) {
+      body.setRequired(Objects.requireNonNullElse(body.getRequired(), true));
+      add(responses, "400", "The body is not valid JSON of this schema.");
+      add(responses, "413", "The body is too large.");
+      add(responses, "415", "The body is not application/json.");
+      add(responses, "503", "There are too many requests.");
+    }
+    if (Stream.ofNullable(operation.getParameters())
+        .flatMap(List::stream)
+        .anyMatch(parameter -> parameter.getIn() == Parameter.In.QUERY)) {
+      add(responses, "422", "A parameter is wrong.");
+    }
     add(responses, "400", "The request is not well formed.");
     add(responses, "401", "The bearer token is missing or wrong.");
     add(
         responses,
         "500",
         "The optimizer has a fault. Its log has the details with the request id.");
-    if (operation.getRequestBody() != null) {
-      add(responses, "413", "The body is too large.");
-      add(responses, "415", "The body is not application/json.");
-      add(responses, "503", "There are too many requests.");
-    }
+    operation.addSecurityRequirement(OASFactory.createSecurityRequirement().addScheme("bearer"));
     responses.getAPIResponses().entrySet().stream()
         .filter(response -> response.getKey().compareTo("400") >= 0)
         .forEach(response ->

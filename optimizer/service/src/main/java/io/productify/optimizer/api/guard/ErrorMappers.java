@@ -14,15 +14,9 @@ import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
  * Answers requests that ended with an exception. The log gets the details and the request id, the
  * caller gets the error code.
  */
-final class ErrorMappers {
+record ErrorMappers(Outcomes outcomes) {
 
   private static final Logger LOG = Logger.getLogger(ErrorMappers.class);
-
-  private final Outcomes outcomes;
-
-  ErrorMappers(Outcomes outcomes) {
-    this.outcomes = outcomes;
-  }
 
   /** Needed because the framework answers its own exceptions if they have no mapper. */
   @ServerExceptionMapper

@@ -2,17 +2,11 @@ package io.productify.optimizer.api.guard;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
-import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.inject.Singleton;
 
 /** Counts requests by outcome: {@code pfy_optimizer_requests_total{outcome}}. */
-@ApplicationScoped
-public class Outcomes {
-
-  private final MeterRegistry meters;
-
-  Outcomes(MeterRegistry meters) {
-    this.meters = meters;
-  }
+@Singleton
+public record Outcomes(MeterRegistry meters) {
 
   /**
    * Counts one request.

@@ -13,16 +13,10 @@ import java.util.UUID;
  * invalid escape in the path.
  */
 @Singleton
-final class UnreadableRequests {
+record UnreadableRequests(RequestGuard guard) {
 
   private static final int BAD_REQUEST = 400;
   private static final int TOO_LARGE = 413;
-
-  private final RequestGuard guard;
-
-  UnreadableRequests(RequestGuard guard) {
-    this.guard = guard;
-  }
 
   void register(@Observes Router router) {
     router.errorHandler(BAD_REQUEST, this::answer);

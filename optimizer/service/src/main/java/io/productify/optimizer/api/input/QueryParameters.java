@@ -4,7 +4,6 @@ import io.productify.optimizer.api.guard.ApiException;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.view.Excerpt;
 import jakarta.ws.rs.core.MultivaluedMap;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,16 +71,7 @@ public final class QueryParameters {
   }
 
   public Optional<Instant> time(String name) {
-    return read(
-        name, "must be an RFC 3339 time such as 2026-01-01T12:00:00Z", QueryParameters::instant);
-  }
-
-  private static Optional<Instant> instant(String text) {
-    try {
-      return Optional.of(RequestReader.time(text));
-    } catch (DateTimeException e) {
-      return Optional.empty();
-    }
+    return read(name, RequestReader.TIME_RULE, RequestReader::optionalTime);
   }
 
   public void refuse(String name, String why) {

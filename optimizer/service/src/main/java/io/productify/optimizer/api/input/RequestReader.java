@@ -34,6 +34,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,6 +47,8 @@ public final class RequestReader {
 
   /** The message of a field with {@code @Size(max = 256)}. */
   public static final String LENGTH_256 = "must be at most 256 characters";
+
+  static final String TIME_RULE = "must be an RFC 3339 time such as 2026-01-01T12:00:00Z";
 
   /** An empty object takes three bytes in a body, and far more in memory. */
   private static final int MOST_TOKENS = 1_000_000;
@@ -177,7 +181,7 @@ public final class RequestReader {
    *
    * @throws DateTimeException if the text is no such time
    */
-  public static Instant time(String text) {
+  static Instant time(String text) {
     Matcher parts = WITH_OFFSET.matcher(text);
     if (!parts.matches()) {
       OffsetDateTime time = OffsetDateTime.parse(text);
@@ -188,6 +192,28 @@ public final class RequestReader {
     return inRange(LocalDateTime.parse(parts.group(1)))
         .toInstant(ZoneOffset.UTC)
         .minusSeconds(parts.group(2).equals("+") ? seconds : -seconds);
+  }
+
+  /** Returns the time in a field, or else adds a violation. */
+  public static Optional<Instant> time(String field, String text, List<Violation> violations) {
+    Optional<Instant> time = optionalTime(text);
+    if (time.isEmpty()) {
+      violations.add(new Violation(field, TIME_RULE));
+    }
+    return time;
+  }
+
+  static Optional<Instant> optionalTime(String text) {
+    try {
+      return Optional.of(time(text));
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the text of a field; a missing one is empty. */
+  public static String text(@Nullable String given) {
+    return Objects.requireNonNullElse(given, "");
   }
 
   private static LocalDateTime inRange(LocalDateTime time) {

@@ -1,11 +1,12 @@
 package io.productify.optimizer.api.loads;
 
+import static io.productify.optimizer.api.input.RequestReader.text;
+
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.load.fleet.Links;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Size;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +60,5 @@ public record LinksBody(
 
   private static <T> Stream<T> given(@Nullable List<@Nullable T> items) {
     return items == null ? Stream.empty() : items.stream().flatMap(Stream::ofNullable);
-  }
-
-  private static String text(@Nullable String given) {
-    return Objects.requireNonNullElse(given, "");
   }
 }

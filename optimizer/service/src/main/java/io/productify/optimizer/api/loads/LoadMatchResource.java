@@ -15,7 +15,6 @@ import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Clock;
 import java.time.Duration;
@@ -23,16 +22,13 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBodySchema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 import org.jspecify.annotations.Nullable;
 
 /** {@code POST /loads/match}: the load of a workload. */
 @Path("/loads/match")
-@SecurityRequirement(name = "bearer")
 public final class LoadMatchResource {
 
   /** A controller asks for all its workloads at once, so one search answers for this time. */
@@ -84,16 +80,11 @@ public final class LoadMatchResource {
   @POST
   @Blocking
   @Consumes(MediaType.APPLICATION_JSON)
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(operationId = "matchLoad", summary = "Names the load of a workload on Kubernetes.")
-  @RequestBody(content = @Content(schema = @Schema(implementation = WorkloadRequest.class)))
-  @APIResponse(responseCode = "400", description = "The body is not valid JSON of this schema.")
+  @RequestBodySchema(WorkloadRequest.class)
   @APIResponse(responseCode = "422", description = "The name is missing, or a field is too long.")
   @APIResponse(responseCode = "503", description = "Prometheus cannot be read.")
-  @APIResponse(
-      responseCode = "200",
-      description = "The load to plan it by.",
-      content = @Content(schema = @Schema(implementation = WorkloadLoadResponse.class)))
+  @APIResponse(responseCode = "200", description = "The load to plan it by.")
   public Uni<WorkloadLoadResponse> match(byte[] body) {
     WorkloadRequest asked = reader.valid(body, WorkloadRequest.class);
     WorkloadLoad workload =

@@ -6,20 +6,15 @@ import io.productify.optimizer.view.advice.Platform;
 import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
-import jakarta.ws.rs.core.MediaType;
 import java.time.Duration;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 import org.jspecify.annotations.Nullable;
 
 /** {@code GET /loads}: the loads that a policy could name. */
 @Path("/loads")
-@SecurityRequirement(name = "bearer")
 public final class LoadsResource {
 
   private static final int MAX_LISTED = 100;
@@ -63,15 +58,11 @@ public final class LoadsResource {
   }
 
   @GET
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "loads",
       summary = "Lists the loads that Prometheus has under any source, the highest first.")
   @APIResponse(responseCode = "503", description = "Prometheus cannot be read.")
-  @APIResponse(
-      responseCode = "200",
-      description = "The loads, each with a policy for it.",
-      content = @Content(schema = @Schema(implementation = LoadsResponse.class)))
+  @APIResponse(responseCode = "200", description = "The loads, each with a policy for it.")
   public Uni<LoadsResponse> loads() {
     return Uni.createFrom()
         .completionStage(() -> search.find(Duration.ZERO))

@@ -10,23 +10,19 @@ import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBodySchema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 import org.jspecify.annotations.Nullable;
 
 /** {@code POST /loads/pods}: the pods of a workload, the least busy first. */
 @Path("/loads/pods")
-@SecurityRequirement(name = "bearer")
 public final class PodLoadsResource {
 
   private final PodLoads loads;
@@ -61,16 +57,11 @@ public final class PodLoadsResource {
   @POST
   @Blocking
   @Consumes(MediaType.APPLICATION_JSON)
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(operationId = "rankPods", summary = "Tells how busy the pods of a Deployment are.")
-  @RequestBody(content = @Content(schema = @Schema(implementation = PodLoadsRequest.class)))
-  @APIResponse(responseCode = "400", description = "The body is not valid JSON of this schema.")
+  @RequestBodySchema(PodLoadsRequest.class)
   @APIResponse(responseCode = "422", description = "The name is missing, or a field is too long.")
   @APIResponse(responseCode = "503", description = "Prometheus cannot be read.")
-  @APIResponse(
-      responseCode = "200",
-      description = "Its pods.",
-      content = @Content(schema = @Schema(implementation = PodLoadsResponse.class)))
+  @APIResponse(responseCode = "200", description = "Its pods.")
   public Uni<PodLoadsResponse> rank(byte[] body) {
     PodLoadsRequest asked = reader.valid(body, PodLoadsRequest.class);
     PodNames pods = new PodNames("deployment", asked.name());

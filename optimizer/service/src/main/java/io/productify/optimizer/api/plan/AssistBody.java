@@ -13,7 +13,6 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
-import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,20 +81,9 @@ public record AssistBody(
       if (setting == null || value == null || replicaHours == null || since == null) {
         return Optional.empty();
       }
-      try {
-        return Optional.of(
-            new Assist.Surplus(
-                setting,
-                value,
-                advised == null ? OptionalDouble.empty() : OptionalDouble.of(advised),
-                replicaHours,
-                RequestReader.time(since)));
-      } catch (DateTimeException e) {
-        violations.add(
-            new Violation(
-                "assist.surplus.since", "must be an RFC 3339 time such as 2026-01-01T12:00:00Z"));
-        return Optional.empty();
-      }
+      OptionalDouble better = advised == null ? OptionalDouble.empty() : OptionalDouble.of(advised);
+      return RequestReader.time("assist.surplus.since", since, violations)
+          .map(time -> new Assist.Surplus(setting, value, better, replicaHours, time));
     }
   }
 

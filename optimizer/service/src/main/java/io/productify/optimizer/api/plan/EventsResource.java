@@ -1,5 +1,8 @@
 package io.productify.optimizer.api.plan;
 
+import static io.productify.optimizer.api.input.RequestReader.text;
+
+import io.productify.optimizer.adapters.sql.LogWriter;
 import io.productify.optimizer.api.guard.ApiException;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
@@ -7,10 +10,11 @@ import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.PluginSamples;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LoadSources;
+import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.view.Excerpt;
-import io.productify.optimizer.view.decisions.DecisionLog;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -23,28 +27,31 @@ import jakarta.ws.rs.core.MediaType;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.eclipse.microprofile.openapi.annotations.Operation;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
-import org.eclipse.microprofile.openapi.annotations.media.Schema;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBodySchema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 import org.jspecify.annotations.Nullable;
 
 /** {@code POST /events}: what a caller did without asking for a plan, for the decision log. */
 @Path("/events")
-@SecurityRequirement(name = "bearer")
 public final class EventsResource {
 
   private static final String COUNT = "must be 0 to 100000";
   private static final int LONGEST_REASON = 1000;
 
-  private final DecisionLog.EventSink events;
+  private final Optional<LogWriter> log;
+  private final Supplier<DecisionStamp> stamps;
   private final RequestReader reader;
   private final LoadSources sources;
 
-  EventsResource(DecisionLog.EventSink events, RequestReader reader, LoadSources sources) {
-    this.events = events;
+  EventsResource(
+      Optional<LogWriter> log,
+      Supplier<DecisionStamp> stamps,
+      RequestReader reader,
+      LoadSources sources) {
+    this.log = log;
+    this.stamps = stamps;
     this.reader = reader;
     this.sources = sources;
   }
@@ -70,11 +77,8 @@ public final class EventsResource {
   @Operation(
       operationId = "event",
       summary = "Adds a hold, a drain or the order of a machine to the decision log.")
-  @RequestBody(
-      required = true,
-      content = @Content(schema = @Schema(implementation = EventReport.class)))
+  @RequestBodySchema(EventReport.class)
   @APIResponse(responseCode = "204", description = "The event will be written, if a log is kept.")
-  @APIResponse(responseCode = "400", description = "The body is not valid JSON of this schema.")
   @APIResponse(responseCode = "422", description = "A field is missing or out of range.")
   public void event(byte[] body) {
     EventReport report = RequestReader.parse(body, EventReport.class);
@@ -85,15 +89,14 @@ public final class EventsResource {
     ApiException.requireNone(violations);
     OptimizeRequest.Check check = Objects.requireNonNull(report.check());
     int running = Objects.requireNonNullElse(report.currentReplicas(), 0L).intValue();
-    events.add(
-        ScalingTarget.of(text(check.group()), identity.orElseThrow(), text(check.task())),
-        new PlanRequest.Check(
-            text(check.name()), text(check.source()), new PluginSamples("", List.of())),
-        new PlanRequest.Counts(running, 0, Limits.NONE),
-        Excerpt.of(text(report.reason()), LONGEST_REASON));
-  }
-
-  private static String text(@Nullable String given) {
-    return Objects.requireNonNullElse(given, "");
+    DecisionSummary event =
+        DecisionSummary.ofEvent(
+            stamps.get(),
+            ScalingTarget.of(text(check.group()), identity.orElseThrow(), text(check.task())),
+            new PlanRequest.Check(
+                text(check.name()), text(check.source()), new PluginSamples("", List.of())),
+            new PlanRequest.Counts(running, 0, Limits.NONE),
+            Excerpt.of(text(report.reason()), LONGEST_REASON));
+    log.ifPresent(writer -> writer.add(event));
   }
 }

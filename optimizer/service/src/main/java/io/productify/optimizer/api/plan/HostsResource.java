@@ -11,7 +11,6 @@ import jakarta.validation.constraints.Size;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Clock;
 import java.util.HashMap;
@@ -23,12 +22,10 @@ import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 import org.jspecify.annotations.Nullable;
 
 /** {@code POST /hosts/scale-in-request}: whether a node may be removed. */
 @Path("/hosts")
-@SecurityRequirement(name = "bearer")
 public final class HostsResource {
 
   private final NodeScaleIn scaleIn;
@@ -106,21 +103,16 @@ public final class HostsResource {
   @Blocking
   @Path("/scale-in-request")
   @Consumes(MediaType.APPLICATION_JSON)
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "mayScaleIn",
       summary = "Says whether a node may be removed. The answer is no if information is missing.")
   @RequestBody(
       required = false,
       content = @Content(schema = @Schema(implementation = Request.class)))
-  @APIResponse(responseCode = "400", description = "The body is not valid JSON of this schema.")
   @APIResponse(
       responseCode = "422",
       description = "A name is too long, or there are too many nodes.")
-  @APIResponse(
-      responseCode = "200",
-      description = "Whether the node may be removed, and why.",
-      content = @Content(schema = @Schema(implementation = Response.class)))
+  @APIResponse(responseCode = "200", description = "Whether the node may be removed, and why.")
   public Uni<Response> mayRemove(byte[] body) {
     Request request =
         body.length == 0 ? new Request(null, null, null, null) : reader.valid(body, Request.class);

@@ -73,13 +73,13 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
     List<Violation> violations = new ArrayList<>();
     BiConsumer<Parameter, String> refuse =
         (parameter, why) -> violations.add(new Violation("overrides." + parameter.key(), why));
+    BiConsumer<List<Parameter>, String> refuseTyped =
+        (all, why) ->
+            all.stream().filter(typed::containsKey).forEach(one -> refuse.accept(one, why));
     if (sources.firstTokenSeconds(request.target().identity().loadOrDefault()).isPresent()) {
-      NOT_OF_MODELS.stream()
-          .filter(typed::containsKey)
-          .forEach(parameter ->
-              refuse.accept(
-                  parameter,
-                  "has no effect on model servers, whose capacity is measured from their token time: remove it"));
+      refuseTyped.accept(
+          NOT_OF_MODELS,
+          "has no effect on model servers, whose capacity is measured from their token time: remove it");
       Object level = typed.get(Parameter.SERVICE_LEVEL);
       if (level != null
           && (level.equals(0.0)
@@ -95,12 +95,9 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
           Parameter.INTER_TOKEN_LATENCY_MS, "needs model servers as the load, such as vllm:chat");
     }
     if (request.target().isCpu()) {
-      NOT_OF_CPU.stream()
-          .filter(typed::containsKey)
-          .forEach(parameter ->
-              refuse.accept(
-                  parameter,
-                  "has no effect on the load cpu, whose setting is max_cpu_utilization: remove it"));
+      refuseTyped.accept(
+          NOT_OF_CPU,
+          "has no effect on the load cpu, whose setting is max_cpu_utilization: remove it");
       if (Double.valueOf(0).equals(typed.get(Parameter.SERVICE_LEVEL))) {
         refuse.accept(
             Parameter.SERVICE_LEVEL, "must be above 0 for the load cpu; without it, it is 99.9");
@@ -140,10 +137,7 @@ record LoadSettings(LoadSources sources, Map<Parameter, Object> configured) {
     if (parameters.twoStream()) {
       refuse.accept(Parameter.TWO_STREAM, "must be false for a queue, which is one stream");
     }
-    OF_REQUESTS.stream()
-        .filter(typed::containsKey)
-        .forEach(parameter ->
-            refuse.accept(parameter, "has no effect on a queue, whose SLO is max_wait: remove it"));
+    refuseTyped.accept(OF_REQUESTS, "has no effect on a queue, whose SLO is max_wait: remove it");
     return violations;
   }
 

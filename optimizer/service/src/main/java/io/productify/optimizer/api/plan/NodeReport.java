@@ -1,9 +1,10 @@
 package io.productify.optimizer.api.plan;
 
+import static io.productify.optimizer.api.input.RequestReader.text;
+
 import io.productify.optimizer.load.NodeSource.ClusterNode;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +30,5 @@ public record NodeReport(
         Boolean.TRUE.equals(schedulable),
         new ClusterNode.Place(text(nodeClass), text(nodePool), text(datacenter)),
         Optional.of(entries));
-  }
-
-  private static String text(@Nullable String given) {
-    return Objects.requireNonNullElse(given, "");
   }
 }

@@ -6,7 +6,6 @@ import io.productify.optimizer.plan.request.PlanRequest;
 import jakarta.validation.constraints.DecimalMax;
 import jakarta.validation.constraints.DecimalMin;
 import jakarta.validation.constraints.NotNull;
-import java.time.DateTimeException;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -45,15 +44,7 @@ public record ObservationBody(
     if (since == null || replicaHours == null || recommendedReplicaHours == null) {
       return Optional.empty();
     }
-    try {
-      return Optional.of(
-          new PlanRequest.Observation(
-              RequestReader.time(since), replicaHours, recommendedReplicaHours));
-    } catch (DateTimeException e) {
-      violations.add(
-          new Violation(
-              "observation.since", "must be an RFC 3339 time such as 2026-01-01T12:00:00Z"));
-      return Optional.empty();
-    }
+    return RequestReader.time("observation.since", since, violations)
+        .map(time -> new PlanRequest.Observation(time, replicaHours, recommendedReplicaHours));
   }
 }

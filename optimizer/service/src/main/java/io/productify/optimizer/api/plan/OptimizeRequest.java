@@ -1,5 +1,7 @@
 package io.productify.optimizer.api.plan;
 
+import static io.productify.optimizer.api.input.RequestReader.text;
+
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.productify.optimizer.api.guard.ApiException;
@@ -27,15 +29,13 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import jakarta.validation.constraints.Size;
-import java.time.DateTimeException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -261,11 +261,11 @@ public record OptimizeRequest(
     ApiException.requireNone(violations);
     Check asking = Objects.requireNonNull(check);
     return new PlanRequest(
-        ScalingTarget.of(orEmpty(asking.group), identity.orElseThrow(), orEmpty(asking.task)),
+        ScalingTarget.of(text(asking.group), identity.orElseThrow(), text(asking.task)),
         new PlanRequest.Check(
             Objects.requireNonNull(asking.name),
             Objects.requireNonNull(asking.source),
-            new PluginSamples(orEmpty(asking.query), samples)),
+            new PluginSamples(text(asking.query), samples)),
         counts(),
         new PlanRequest.Options(
             orElse(cacheSize, DEFAULT_CACHE_SECONDS),
@@ -345,14 +345,9 @@ public record OptimizeRequest(
 
   /** Returns the policy fields unchecked: the policy ignores invalid values. */
   private Map<String, Object> policyFields() {
-    Map<String, Object> fields = new HashMap<>();
-    overridesOrNone()
-        .forEach((key, value) -> {
-          if (isPolicyField(key)) {
-            fields.put(key, plain(value));
-          }
-        });
-    return fields;
+    return overridesOrNone().entrySet().stream()
+        .filter(field -> isPolicyField(field.getKey()))
+        .collect(Collectors.toMap(Map.Entry::getKey, field -> plain(field.getValue())));
   }
 
   private Map<String, JsonNode> overridesOrNone() {
@@ -379,25 +374,15 @@ public record OptimizeRequest(
       if (sample == null || sample.value == null || !Double.isFinite(sample.value)) {
         continue;
       }
-      try {
-        Instant time = RequestReader.time(String.valueOf(sample.timestamp));
-        samples.add(new PluginSamples.Sample(time.getEpochSecond(), sample.value));
-      } catch (DateTimeException e) {
-        violations.add(
-            new Violation(
-                "metrics[" + i + "].timestamp",
-                "must be an RFC 3339 time such as 2026-01-01T12:00:00Z"));
-      }
+      double value = sample.value;
+      RequestReader.time("metrics[" + i + "].timestamp", text(sample.timestamp), violations)
+          .ifPresent(time -> samples.add(new PluginSamples.Sample(time.getEpochSecond(), value)));
     }
     return samples;
   }
 
   private static int orElse(@Nullable Long value, int absent) {
     return value == null ? absent : Math.toIntExact(value);
-  }
-
-  private static String orEmpty(@Nullable String value) {
-    return value == null ? "" : value;
   }
 
   /** Leaves out the token, which must not get into the log. */

@@ -11,7 +11,6 @@ import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
@@ -19,17 +18,14 @@ import jakarta.ws.rs.core.UriInfo;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
-import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
+import org.eclipse.microprofile.openapi.annotations.parameters.RequestBodySchema;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 import org.jboss.resteasy.reactive.RestResponse;
 
 /** {@code POST /optimize}: plans the replicas of one application. */
 @Path("/optimize")
-@SecurityRequirement(name = "bearer")
 public final class OptimizeResource {
 
   /** As many points as the longest window has. */
@@ -57,7 +53,6 @@ public final class OptimizeResource {
    */
   @POST
   @Consumes(MediaType.APPLICATION_JSON)
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "optimize",
       summary = "Plans the replicas of one application for the next seconds.")
@@ -77,9 +72,7 @@ public final class OptimizeResource {
       in = ParameterIn.QUERY,
       description = "True plans as usual, but does not record the decision.",
       schema = @Schema(type = SchemaType.BOOLEAN, defaultValue = "false"))
-  @RequestBody(
-      required = true,
-      content = @Content(schema = @Schema(implementation = OptimizeRequest.class)))
+  @RequestBodySchema(OptimizeRequest.class)
   @APIResponse(
       responseCode = "400",
       description = "The body is not valid JSON of this schema, or the engine does not exist.")
@@ -92,10 +85,7 @@ public final class OptimizeResource {
       description =
           "The load cannot be read, the capacity of a replica is unknown, or there are too many"
               + " requests.")
-  @APIResponse(
-      responseCode = "200",
-      description = "The counts to serve, one for each step.",
-      content = @Content(schema = @Schema(implementation = OptimizeResponse.class)))
+  @APIResponse(responseCode = "200", description = "The counts to serve, one for each step.")
   public Uni<RestResponse<OptimizeResponse>> optimize(
       byte[] body, @Context UriInfo asked, @Context HttpHeaders headers) {
     long arrivedNanos = planner.nanoTime();

@@ -14,21 +14,11 @@ import java.util.concurrent.CompletionStage;
  * installation.
  */
 @Singleton
-public final class Planner {
+public record Planner(Optimizer optimizer, PlanningDispatcher dispatcher, Scheduler scheduler) {
 
   /** Port: the optimizer behind the route. It is chosen once, at the start. */
   public interface Optimizer {
     CompletionStage<Decision> answer(PlanRequest request, long arrivedNanos);
-  }
-
-  private final Optimizer optimizer;
-  private final PlanningDispatcher dispatcher;
-  private final Scheduler scheduler;
-
-  public Planner(Optimizer optimizer, PlanningDispatcher dispatcher, Scheduler scheduler) {
-    this.optimizer = optimizer;
-    this.dispatcher = dispatcher;
-    this.scheduler = scheduler;
   }
 
   CompletionStage<Decision> answer(PlanRequest request, long arrivedNanos) {

@@ -4,11 +4,12 @@ import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.load.Signal;
 import io.productify.optimizer.load.SignalReading;
-import java.time.DateTimeException;
+import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -36,14 +37,11 @@ public record SignalsBody(
   }
 
   SignalReading reading(List<Violation> violations) {
-    long time = Long.MAX_VALUE;
-    try {
-      time = measuredAt == null ? time : RequestReader.time(measuredAt).getEpochSecond();
-    } catch (DateTimeException e) {
-      violations.add(
-          new Violation(
-              "signals.measured_at", "must be an RFC 3339 time such as 2026-01-01T12:00:00Z"));
-    }
+    long time =
+        Optional.ofNullable(measuredAt)
+            .flatMap(text -> RequestReader.time("signals.measured_at", text, violations))
+            .map(Instant::getEpochSecond)
+            .orElse(Long.MAX_VALUE);
     Map<Signal, SignalReading.Sample> samples = new EnumMap<>(Signal.class);
     for (Signal signal : Signal.values()) {
       Double value = values == null ? null : values.get(key(signal));

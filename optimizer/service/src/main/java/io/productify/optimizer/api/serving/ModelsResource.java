@@ -7,23 +7,18 @@ import io.productify.optimizer.plan.engine.EngineRegistry;
 import io.productify.optimizer.view.serving.ServingStates;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 
 /** {@code GET /models}: the engines and the fitted forecast models. */
 @Path("/models")
-@SecurityRequirement(name = "bearer")
 public final class ModelsResource {
 
   private final EngineRegistry engines;
@@ -38,7 +33,6 @@ public final class ModelsResource {
 
   /** Runs on a worker thread, because there may be ten thousand fits. */
   @GET
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "models",
       summary =
@@ -64,11 +58,7 @@ public final class ModelsResource {
       in = ParameterIn.QUERY,
       description = "Value of `next` from the previous page.",
       schema = @Schema(type = SchemaType.STRING, pattern = Page.AFTER))
-  @APIResponse(responseCode = "422", description = "A parameter is wrong.")
-  @APIResponse(
-      responseCode = "200",
-      description = "All engines, and the models of this page.",
-      content = @Content(schema = @Schema(implementation = ModelsResponse.class)))
+  @APIResponse(responseCode = "200", description = "All engines, and the models of this page.")
   public ModelsResponse models(@Context UriInfo asked) {
     QueryParameters given = new QueryParameters(asked.getQueryParameters());
     String group = given.text("group").orElse(null);

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -214,7 +213,7 @@ public record ServingBody(
         answer.map(last -> last.method().route().engine()).orElse(null),
         answer.map(last -> last.method().route().origin().label()).orElse(null),
         answer.map(PlanServed::of).orElse(null),
-        answer.map(last -> boxed(last.countAt(now))).orElse(null),
+        answer.flatMap(last -> last.countAt(now).stream().boxed().findAny()).orElse(null),
         answer.map(FallbackBody::of).orElse(null),
         load.flatMap(DecisionSummary.Load::slo).map(ServiceLevelBody::of).orElse(null),
         state.regime().label(),
@@ -228,9 +227,5 @@ public record ServingBody(
         state.failure().map(ErrorBody::of).orElse(null),
         state.shadows().stream().map(ShadowBody::of).toList(),
         UnknownReasons.of(state, now));
-  }
-
-  private static @Nullable Integer boxed(OptionalInt value) {
-    return value.isPresent() ? value.getAsInt() : null;
   }
 }

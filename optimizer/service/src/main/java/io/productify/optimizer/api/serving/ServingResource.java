@@ -7,27 +7,19 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.Context;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Clock;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
-import org.eclipse.microprofile.openapi.annotations.media.Content;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 import org.eclipse.microprofile.openapi.annotations.parameters.Parameter;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
-import org.eclipse.microprofile.openapi.annotations.security.SecurityRequirement;
 
 /** {@code GET /serving}: the applications and the plans that are served now. */
 @Path("/serving")
-@SecurityRequirement(name = "bearer")
 public final class ServingResource {
-
-  /** Path segment for the empty group. */
-  private static final String NO_GROUP = "-";
 
   private final ServingStates book;
   private final Clock clock;
@@ -39,7 +31,6 @@ public final class ServingResource {
 
   /** Runs on a worker thread, because there may be ten thousand applications. */
   @GET
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "applications",
       summary = "Lists the applications that are served, ordered by group and application.")
@@ -54,11 +45,7 @@ public final class ServingResource {
       in = ParameterIn.QUERY,
       description = "Value of `next` from the previous page.",
       schema = @Schema(type = SchemaType.STRING, pattern = Page.AFTER))
-  @APIResponse(responseCode = "422", description = "A parameter is wrong.")
-  @APIResponse(
-      responseCode = "200",
-      description = "The applications of this page.",
-      content = @Content(schema = @Schema(implementation = ServingsResponse.class)))
+  @APIResponse(responseCode = "200", description = "The applications of this page.")
   public ServingsResponse all(@Context UriInfo asked) {
     QueryParameters given = new QueryParameters(asked.getQueryParameters());
     Page page = Page.of(given);
@@ -67,7 +54,6 @@ public final class ServingResource {
 
   @GET
   @Path("/{group}/{app}")
-  @Produces(MediaType.APPLICATION_JSON)
   @Operation(
       operationId = "application",
       summary =
@@ -77,8 +63,7 @@ public final class ServingResource {
       description = "The application was never served, or not for a long time.")
   @APIResponse(
       responseCode = "200",
-      description = "The state of the application. `unknown` gives the reason for each null.",
-      content = @Content(schema = @Schema(implementation = ServingBody.class)))
+      description = "The state of the application. `unknown` gives the reason for each null.")
   public ServingBody one(
       @Parameter(description = "Nomad task group. An empty one is written as `-`.", example = "web")
           @PathParam("group")
@@ -88,7 +73,7 @@ public final class ServingResource {
               example = "shop")
           @PathParam("app")
           String app) {
-    return book.find(group.equals(NO_GROUP) ? "" : group, app)
+    return book.find(group, app)
         .map(state -> ServingBody.of(state, clock.instant()))
         .orElseThrow(NotFoundException::new);
   }
