@@ -61,7 +61,7 @@ public final class Demo extends Tool {
   private boolean report;
 
   @Override
-  public Integer call() {
+  protected int run() {
     if (llm && (report || outage)) {
       throw new ParameterException(
           command(), "--llm plays another day, so leave out " + (report ? "--report" : OUTAGE));

@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools;
 
 import io.productify.optimizer.view.Excerpt;
+import io.productify.optimizer.view.decisions.LogUnavailableException;
 import io.productify.optimizer.wiring.config.Configuration;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import io.productify.optimizer.wiring.config.UsedKeys;
@@ -23,6 +24,23 @@ public abstract class Tool implements Callable<Integer> {
 
   @Spec private @Nullable CommandSpec spec;
 
+  /**
+   * Does the work, and returns the exit code.
+   *
+   * @throws IllegalArgumentException if its data cannot be used
+   */
+  protected abstract int run();
+
+  /** Runs the command. Unusable data and an unreadable log end it with exit code 1. */
+  @Override
+  public final Integer call() {
+    try {
+      return run();
+    } catch (IllegalArgumentException | LogUnavailableException e) {
+      return failed(String.valueOf(e.getMessage()));
+    }
+  }
+
   /** Returns this command as it was called. */
   protected final CommandLine command() {
     return Objects.requireNonNull(spec, "runs through picocli").commandLine();
@@ -35,8 +53,8 @@ public abstract class Tool implements Callable<Integer> {
   }
 
   /** Prints why the command failed, and returns its exit code 1. */
-  protected final int failed(@Nullable String reason) {
-    tell(String.valueOf(reason));
+  protected final int failed(String reason) {
+    tell(reason);
     return CommandLine.ExitCode.SOFTWARE;
   }
 
@@ -49,10 +67,13 @@ public abstract class Tool implements Callable<Integer> {
     command.getErr().flush();
   }
 
+  protected final void warn(String warning) {
+    tell("warning: " + warning);
+  }
+
   /** Reads the configuration of the service, and warns of its settings that have no effect. */
   protected final OptimizerConfig configuration() {
-    checked(() -> Configuration.warnings(Configuration.keys()))
-        .forEach(text -> tell("warning: " + text));
+    checked(() -> Configuration.warnings(Configuration.keys())).forEach(this::warn);
     return checked(Configuration::read);
   }
 
@@ -68,7 +89,7 @@ public abstract class Tool implements Callable<Integer> {
         && !unused.isEmpty()
         && !last.isUsageHelpRequested()
         && !last.isVersionHelpRequested()) {
-      tool.tell("warning: this command has not used " + String.join(", ", unused));
+      tool.warn("this command has not used " + String.join(", ", unused));
     }
   }
 
@@ -94,6 +115,32 @@ public abstract class Tool implements Callable<Integer> {
   public static void require(boolean condition, String message) {
     if (!condition) {
       throw new IllegalArgumentException(message);
+    }
+  }
+
+  /** Checks that an option, if it is given, lies between two numbers. */
+  public static void requireWithin(
+      String option, @Nullable Number value, Number least, Number most) {
+    require(
+        value == null
+            || (value.doubleValue() >= least.doubleValue()
+                && value.doubleValue() <= most.doubleValue()),
+        "%s must be %s to %s, was %s".formatted(option, least, most, value));
+  }
+
+  /** Checks that an option, if it is given, is above 0 and not too high. */
+  public static void requirePositive(String option, @Nullable Double value, int most) {
+    require(
+        value == null || (value > 0 && value <= most),
+        "%s must be above 0 and at most %d, was %s".formatted(option, most, value));
+  }
+
+  /** Returns a value; the message of a mistake in it gets a beginning, such as its option. */
+  public static <T> T named(String beginning, Supplier<T> value) {
+    try {
+      return value.get();
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(beginning + e.getMessage(), e);
     }
   }
 

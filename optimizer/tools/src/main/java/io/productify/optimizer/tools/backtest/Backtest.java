@@ -8,6 +8,7 @@ import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.simulation.service.Trace;
 import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.tools.options.ApplicationOptions;
 import io.productify.optimizer.tools.options.PrometheusOptions;
 import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.tools.options.TraceReader;
@@ -18,7 +19,6 @@ import io.productify.optimizer.tools.replay.Contender;
 import io.productify.optimizer.tools.replay.QueueReplay;
 import io.productify.optimizer.tools.replay.Replay;
 import io.productify.optimizer.tools.replay.ReplayReport;
-import io.productify.optimizer.tools.traces.UnreadableTraceException;
 import io.productify.optimizer.view.Excerpt;
 import io.productify.optimizer.wiring.config.Configuration;
 import java.io.IOException;
@@ -142,31 +142,23 @@ public final class Backtest extends Tool {
 
   /** Replays every trace and prints the comparison; returns 1 if a trace cannot be used. */
   @Override
-  public Integer call() {
+  protected int run() {
     List<String> read = sources == null ? List.of() : sources;
-    try {
-      week =
-          read.stream()
-              .map(Path::of)
-              .filter(file -> file.toString().endsWith(Recording.SUFFIX) || Recording.isOne(file))
-              .findAny()
-              .map(RecordedWeek::read);
-    } catch (IllegalArgumentException e) {
-      return failed(e.getMessage());
-    }
+    week =
+        read.stream()
+            .map(Path::of)
+            .filter(file -> file.toString().endsWith(Recording.SUFFIX) || Recording.isOne(file))
+            .findAny()
+            .map(RecordedWeek::read);
+
     week.ifPresent(
         recorded -> tell("the recording sets " + checked(() -> recorded.setDefaults(command()))));
     List<Contender> contenders = checked(() -> contenders(read));
-    checked(conditions::doubts).forEach(doubt -> tell("warning: " + doubt));
-    BacktestReport report;
-    try {
-      if (maxWaitSeconds != null) {
-        return ofQueues(read, maxWaitSeconds);
-      }
-      report = new BacktestReport(replays(read, contenders), cpuRequest != null);
-    } catch (UnreadableTraceException | IllegalArgumentException e) {
-      return failed(e.getMessage());
+    checked(conditions::doubts).forEach(this::warn);
+    if (maxWaitSeconds != null) {
+      return ofQueues(read, maxWaitSeconds);
     }
+    BacktestReport report = new BacktestReport(replays(read, contenders), cpuRequest != null);
     print(json ? Json.text(report.json()) : report.text());
     try {
       if (out != null) {
@@ -180,7 +172,7 @@ public final class Backtest extends Tool {
     }
   }
 
-  private int ofQueues(List<String> read, int seconds) throws UnreadableTraceException {
+  private int ofQueues(List<String> read, int seconds) {
     List<QueueReplay> replays = new ArrayList<>();
     for (String source : read) {
       replays.addAll(conditions.ofQueue(trace(source), seconds));
@@ -215,8 +207,7 @@ public final class Backtest extends Tool {
     int step = files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS);
     if (read.contains(PROMETHEUS)) {
       require(
-          !prometheus.target("", prometheus.settings(configuration())).isCpu()
-              || cpuRequest != null,
+          !target(prometheus.settings(configuration())).isCpu() || cpuRequest != null,
           "--load cpu needs --cpu-request, the cores of a replica");
       prometheus.steps(step);
     }
@@ -235,8 +226,7 @@ public final class Backtest extends Tool {
     return contenders;
   }
 
-  private List<ReplayReport> replays(List<String> read, List<Contender> contenders)
-      throws UnreadableTraceException {
+  private List<ReplayReport> replays(List<String> read, List<Contender> contenders) {
     List<PlayedTrace> traces = new ArrayList<>();
     for (String source : read) {
       traces.add(trace(source));
@@ -262,7 +252,7 @@ public final class Backtest extends Tool {
     return replays;
   }
 
-  private PlayedTrace trace(String source) throws UnreadableTraceException {
+  private PlayedTrace trace(String source) {
     if (week.isPresent()) {
       PlayedTrace played =
           played(Excerpt.line(week.get().summary().application()), week.get().trace());
@@ -271,11 +261,16 @@ public final class Backtest extends Tool {
     if (source.equals(PROMETHEUS)) {
       TimeGrid steps = prometheus.steps(files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS));
       PrometheusSettings settings = prometheus.settings(Configuration.read());
-      ScalingTarget target = prometheus.target("", settings);
+      ScalingTarget target = target(settings);
       return played(target.name(), PrometheusReader.load(settings, target, steps));
     }
     Path file = Path.of(source);
     return played(TraceReader.name(file), files.read(file, this::tell));
+  }
+
+  private ScalingTarget target(PrometheusSettings settings) {
+    return prometheus.target(
+        null, settings, () -> ApplicationOptions.platform(Configuration.read()));
   }
 
   private PlayedTrace played(String name, Trace trace) {
@@ -285,15 +280,10 @@ public final class Backtest extends Tool {
     int end = Math.min(all.length(), first + mostSteps);
     checkPlayed(name, all, Arrays.copyOfRange(rates, first, end), first);
     TimeGrid used = new TimeGrid(all.startEpochSecond(), all.stepSeconds(), end);
-    try {
-      return new PlayedTrace(
-          name,
-          new Trace(used, Arrays.copyOf(rates, end)),
-          first,
-          capacity == null ? usualPeak(rates, first) / REPLICAS_AT_THE_USUAL_PEAK : capacity);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
-    }
+    Trace part = new Trace(used, Arrays.copyOf(rates, end));
+    double rate =
+        capacity == null ? usualPeak(rates, first) / REPLICAS_AT_THE_USUAL_PEAK : capacity;
+    return named(name + ": ", () -> new PlayedTrace(name, part, first, rate));
   }
 
   /** A step without a recorded load counts neither as served nor as missed. */
@@ -307,12 +297,12 @@ public final class Backtest extends Tool {
         "%s: no load in the played part: all of %s are missing; cut the trace at its gap, or raise --replayed"
             .formatted(name, part));
     if (missing > 0) {
-      tell(
-          "warning: %s: %d of %s are missing, and count neither as served nor as unserved"
+      warn(
+          "%s: %d of %s are missing, and count neither as served nor as unserved"
               .formatted(name, missing, part));
     }
     if (rates.length > 0 && Arrays.stream(rates).noneMatch(rate -> rate > 0)) {
-      tell("warning: %s: the load is 0 in %s".formatted(name, part));
+      warn("%s: the load is 0 in %s".formatted(name, part));
     }
   }
 

@@ -6,7 +6,6 @@ import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.options.TypedTime;
 import io.productify.optimizer.tools.output.Json;
 import io.productify.optimizer.view.decisions.DecisionQuery;
-import io.productify.optimizer.view.decisions.LogUnavailableException;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -92,26 +91,22 @@ public final class Decisions extends Tool {
 
   /** Prints the decisions found; returns 1 if the log cannot be read. */
   @Override
-  public Integer call() {
+  protected int run() {
     ZoneId shown = checked(() -> TypedTime.zone("--zone", zone));
     DecisionQuery query = checked(() -> query(new TypedTime(clock.instant(), shown)));
-    try {
-      if (url != null) {
-        RemoteLog.warning(url).ifPresent(text -> tell("warning: " + text));
-      }
-      DecisionsResponse found =
-          url == null
-              ? DecisionsResponse.of(checked(store::log).find(query))
-              : RemoteLog.find(url, query);
-      print(json ? Json.text(found) : DecisionText.list(found, shown));
-      return 0;
-    } catch (LogUnavailableException e) {
-      return failed(e.getMessage());
+    if (url != null) {
+      RemoteLog.warning(url).ifPresent(this::warn);
     }
+    DecisionsResponse found =
+        url == null
+            ? DecisionsResponse.of(checked(store::log).find(query))
+            : RemoteLog.find(url, query);
+    print(json ? Json.text(found) : DecisionText.list(found, shown));
+    return 0;
   }
 
   private DecisionQuery query(TypedTime typed) {
-    require(limit >= 1 && limit <= 1000, "--limit must be 1 to 1000, was " + limit);
+    requireWithin("--limit", limit, 1, 1000);
     Optional<Direction> wanted = Optional.ofNullable(direction).flatMap(Direction::of);
     require(
         direction == null || wanted.isPresent(),

@@ -7,11 +7,10 @@ import io.productify.optimizer.adapters.recording.Summary;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.tools.Tool;
-import io.productify.optimizer.tools.options.ApplicationOptions;
+import io.productify.optimizer.tools.options.PrometheusAddress;
 import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.tools.options.TypedTime;
 import io.productify.optimizer.view.decisions.DecisionQuery;
-import io.productify.optimizer.view.decisions.LogUnavailableException;
 import io.productify.optimizer.wiring.EngineWiring;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import java.io.IOException;
@@ -25,7 +24,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +44,9 @@ import picocli.CommandLine.Parameters;
       "Exit code: 0; 1 if the application is unknown or the database cannot be read, 2 if an option is wrong."
     })
 public final class RecordDecisions extends Tool {
+
+  private static final DateTimeFormatter STAMP =
+      DateTimeFormatter.ofPattern("-uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   @Parameters(
       paramLabel = "APP",
@@ -80,11 +81,7 @@ public final class RecordDecisions extends Tool {
 
   @Mixin private final StoreOption store = new StoreOption();
 
-  @Option(
-      names = "--prometheus",
-      paramLabel = "URL",
-      description = "Address of Prometheus; default: the configured one.")
-  private @Nullable String prometheus;
+  @Mixin private final PrometheusAddress prometheus = new PrometheusAddress();
 
   private final Clock clock;
 
@@ -93,21 +90,14 @@ public final class RecordDecisions extends Tool {
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     Instant until = checked(this::until);
-    Path file =
-        Objects.requireNonNullElseGet(
-            out,
-            () ->
-                Path.of(
-                    (anonymous ? "anonymous" : app.replaceAll("[^\\w.-]", "_"))
-                        + DateTimeFormatter.ofPattern("-uuuuMMdd-HHmmss", Locale.ROOT)
-                            .format(until.atZone(ZoneOffset.UTC))
-                        + Recording.SUFFIX));
+    String name = anonymous ? "anonymous" : app.replaceAll("[^\\w.-]", "_");
+    Path file = out == null ? Path.of(name + STAMP.format(until) + Recording.SUFFIX) : out;
     try {
       byte[] bytes = url == null ? fromTheStore(until) : fromTheService(url, until);
       Summary summary = Recording.open(writeForItsOwner(file, bytes)).summary();
-      summary.remarks().forEach(remark -> tell("warning: " + remark));
+      summary.remarks().forEach(this::warn);
       long minutes =
           Arrays.stream(summary.history().points(Usage.REQUEST_RATE))
               .filter(Double::isFinite)
@@ -116,8 +106,6 @@ public final class RecordDecisions extends Tool {
           "%s: %d decisions to replay, %d hours of series, %d kB\n"
               .formatted(file, summary.frames(), minutes / 60, bytes.length / 1000));
       return 0;
-    } catch (LogUnavailableException | IllegalArgumentException e) {
-      return failed(e.getMessage());
     } catch (IOException e) {
       return failed("%s cannot be written: choose another file with --out".formatted(file));
     }
@@ -132,7 +120,7 @@ public final class RecordDecisions extends Tool {
   private Instant until() {
     require(
         url == null
-            || (prometheus == null && !command().getParseResult().hasMatchedOption("--store")),
+            || (!prometheus.isGiven() && !command().getParseResult().hasMatchedOption("--store")),
         "the optimizer at --url reads its own database and Prometheus, so leave out --store and --prometheus");
     Instant now = clock.instant();
     Instant until = to == null ? now : new TypedTime(now, ZoneOffset.UTC).moment("--to", to);
@@ -141,7 +129,7 @@ public final class RecordDecisions extends Tool {
   }
 
   private byte[] fromTheService(String address, Instant until) {
-    RemoteLog.warning(address).ifPresent(text -> tell("warning: " + text));
+    RemoteLog.warning(address).ifPresent(this::warn);
     DecisionQuery query =
         new DecisionQuery(
             Optional.ofNullable(group),
@@ -158,7 +146,7 @@ public final class RecordDecisions extends Tool {
 
   private byte[] fromTheStore(Instant until) {
     OptimizerConfig config = configuration();
-    PrometheusSettings settings = checked(() -> ApplicationOptions.settings(config, prometheus));
+    PrometheusSettings settings = checked(() -> prometheus.settings(config));
     return PrometheusReader.ofTheFleet(
         settings,
         PrometheusReader.QUERIES_PER_SECOND,

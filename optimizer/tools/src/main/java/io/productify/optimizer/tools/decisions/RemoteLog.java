@@ -77,29 +77,10 @@ final class RemoteLog {
               .timeout(patience)
               .header("Authorization", "Bearer " + token)
               .build();
-      HttpResponse<byte[]> answer =
-          HttpClient.newBuilder()
-              .connectTimeout(PATIENCE)
-              .build()
-              .send(request, HttpResponse.BodyHandlers.ofByteArray());
-      if (answer.statusCode() == 401) {
-        throw new LogUnavailableException(
-            url
-                + " refused the token (401): that of OPTIMIZER_TOKEN or OPTIMIZER_TOKEN_FILE is sent",
-            null);
-      }
-      if (answer.statusCode() == 503 && path.startsWith("/recording")) {
-        throw new LogUnavailableException(
-            url
-                + " is still making a recording, or cannot read its database: try again in a minute, or leave out --url on its machine",
-            null);
-      }
+      HttpClient client = HttpClient.newBuilder().connectTimeout(PATIENCE).build();
+      HttpResponse<byte[]> answer = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
       if (answer.statusCode() != 200) {
-        throw new LogUnavailableException(
-            "%s responded with %d: %s"
-                .formatted(
-                    url, answer.statusCode(), new String(answer.body(), StandardCharsets.UTF_8)),
-            null);
+        throw new LogUnavailableException(url + " " + refusal(answer, path), null);
       }
       return answer.body();
     } catch (ConnectException e) {
@@ -110,6 +91,17 @@ final class RemoteLog {
       Thread.currentThread().interrupt();
       throw new LogUnavailableException("interrupted", e);
     }
+  }
+
+  private static String refusal(HttpResponse<byte[]> answer, String path) {
+    int status = answer.statusCode();
+    if (status == 401) {
+      return "refused the token (401): that of OPTIMIZER_TOKEN or OPTIMIZER_TOKEN_FILE is sent";
+    }
+    return status == 503 && path.startsWith("/recording")
+        ? "is still making a recording, or cannot read its database: try again in a minute, or leave out --url on its machine"
+        : "responded with %d: %s"
+            .formatted(status, new String(answer.body(), StandardCharsets.UTF_8));
   }
 
   /** Returns the parameters of the request. */

@@ -10,10 +10,9 @@ import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.tools.Tool;
-import io.productify.optimizer.tools.options.ApplicationOptions;
 import io.productify.optimizer.tools.options.EngineSettings;
+import io.productify.optimizer.tools.options.PrometheusAddress;
 import io.productify.optimizer.view.Excerpt;
-import io.productify.optimizer.view.decisions.LogUnavailableException;
 import io.productify.optimizer.wiring.EngineWiring;
 import io.productify.optimizer.wiring.Replanner;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
@@ -55,11 +54,7 @@ final class ReplayDecision extends Tool {
 
   @Mixin private final StoreOption store = new StoreOption();
 
-  @Option(
-      names = "--prometheus",
-      paramLabel = "URL",
-      description = "Address of Prometheus; default: the configured one.")
-  private @Nullable String url;
+  @Mixin private final PrometheusAddress prometheus = new PrometheusAddress();
 
   @Option(
       names = "--set",
@@ -80,7 +75,7 @@ final class ReplayDecision extends Tool {
   private boolean all;
 
   @Override
-  public Integer call() {
+  protected int run() {
     return id.matches(".*[./].*") || Files.exists(Path.of(id))
         ? ofRecording(Path.of(id))
         : ofDecision();
@@ -88,52 +83,41 @@ final class ReplayDecision extends Tool {
 
   private int ofRecording(Path file) {
     refuse(command(), List.of("--store", "--prometheus", "--set", "--query"), "on a recording");
-    try {
-      Recording recording = Recording.open(file);
-      require(
-          recording.summary().frames() > 0,
-          file + " has no decision to replay: " + String.join("; ", recording.summary().remarks()));
-      print(
-          "%s, recorded by version %s\n"
-              .formatted(Excerpt.line(recording.summary().application()), recording.optimizer()));
-      ReplayText text = new ReplayText(this::print, all);
-      recording.replay(EngineWiring.freshForBacktest(), text);
-      print(text.result());
-      return text.isSame() ? 0 : 1;
-    } catch (IllegalArgumentException e) {
-      return failed(e.getMessage());
-    }
+    Recording recording = Recording.open(file);
+    require(
+        recording.summary().frames() > 0,
+        file + " has no decision to replay: " + String.join("; ", recording.summary().remarks()));
+    print(
+        "%s, recorded by version %s\n"
+            .formatted(Excerpt.line(recording.summary().application()), recording.optimizer()));
+    ReplayText text = new ReplayText(this::print, all);
+    recording.replay(EngineWiring.freshForBacktest(), text);
+    print(text.result());
+    return text.isSame() ? 0 : 1;
   }
 
   private int ofDecision() {
     refuse(command(), List.of("--all"), "on one decision");
     OptimizerConfig config = configuration();
-    Replanner planner =
-        checked(() -> new Replanner(config, ApplicationOptions.settings(config, url)));
+    Replanner planner = checked(() -> new Replanner(config, prometheus.settings(config)));
     Map<Parameter, Object> given = checked(() -> EngineSettings.parameters(parameters));
+    DecisionSummary logged = StoreOption.decision(checked(store::log), id);
+    require(logged.answer().isPresent(), "nothing was planned: " + logged.reason());
+    Optional<Player.Played> recorded =
+        given.isEmpty() && !prometheus.isGiven() && query == null
+            ? Player.upTo(logged, store.frames(), EngineWiring.freshForBacktest())
+            : Optional.empty();
+    if (recorded.isPresent()) {
+      return compare(logged, recorded.get().answer(), "");
+    }
+    require(
+        !logged.method().route().engine().equals("node-share"),
+        "node-share plans from the nodes, and those of that time are not kept");
     try {
-      Optional<DecisionSummary> found = checked(store::log).decision(id);
-      if (found.isEmpty()) {
-        return failed("there is no decision " + id);
-      }
-      DecisionSummary logged = found.get();
-      require(logged.answer().isPresent(), "nothing was planned: " + logged.reason());
-      Optional<Player.Played> recorded =
-          given.isEmpty() && url == null && query == null
-              ? Player.upTo(logged, store.frames(), EngineWiring.freshForBacktest())
-              : Optional.empty();
-      if (recorded.isPresent()) {
-        return compare(logged, recorded.get().answer(), "");
-      }
-      require(
-          !logged.method().route().engine().equals("node-share"),
-          "node-share plans from the nodes, and those of that time are not kept");
       return compare(
           logged,
           Frame.Answer.of(planner.plan(request(logged, given), logged.stamp())),
           MAY_DIFFER);
-    } catch (LogUnavailableException | IllegalArgumentException e) {
-      return failed(e.getMessage());
     } catch (CompletionException e) {
       return failed(
           "cannot be planned again from %s: %s"

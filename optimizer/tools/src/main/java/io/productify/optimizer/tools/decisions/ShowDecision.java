@@ -1,10 +1,7 @@
 package io.productify.optimizer.tools.decisions;
 
 import io.productify.optimizer.adapters.json.DecisionBody;
-import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.tools.Tool;
-import io.productify.optimizer.view.decisions.LogUnavailableException;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
@@ -28,16 +25,8 @@ final class ShowDecision extends Tool {
   @Mixin private final StoreOption store = new StoreOption();
 
   @Override
-  public Integer call() {
-    try {
-      Optional<DecisionSummary> found = checked(store::log).decision(id);
-      if (found.isEmpty()) {
-        return failed("there is no decision " + id);
-      }
-      print(DecisionText.details(DecisionBody.of(found.get())));
-      return 0;
-    } catch (LogUnavailableException e) {
-      return failed(e.getMessage());
-    }
+  protected int run() {
+    print(DecisionText.details(DecisionBody.of(StoreOption.decision(checked(store::log), id))));
+    return 0;
   }
 }

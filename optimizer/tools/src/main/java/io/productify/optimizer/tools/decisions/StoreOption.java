@@ -4,6 +4,7 @@ import io.productify.optimizer.adapters.recording.FrameStore;
 import io.productify.optimizer.adapters.sql.Database;
 import io.productify.optimizer.adapters.sql.FrameTable;
 import io.productify.optimizer.adapters.sql.SqlDecisionLog;
+import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.view.decisions.DecisionLog;
 import io.productify.optimizer.wiring.DecisionKeysReader;
 import io.productify.optimizer.wiring.Secrets;
@@ -34,6 +35,12 @@ final class StoreOption {
    */
   DecisionLog log() {
     return database().<DecisionLog>map(SqlDecisionLog::new).orElse(DecisionLog.OFF);
+  }
+
+  /** Returns a decision of an opened log, or throws an {@code IllegalArgumentException}. */
+  static DecisionSummary decision(DecisionLog log, String id) {
+    return log.decision(id)
+        .orElseThrow(() -> new IllegalArgumentException("there is no decision " + id));
   }
 
   FrameStore frames() {

@@ -5,8 +5,6 @@ import io.productify.optimizer.load.MetricNames;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.plan.reason.LimitAdvice;
-import io.productify.optimizer.tools.doctor.Diagnosis.Finding;
-import io.productify.optimizer.tools.doctor.Diagnosis.State;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.view.advice.Platform;
 import java.util.List;
@@ -31,32 +29,28 @@ record CpuDiagnosis(MetricsWindow window, Platform platform) {
 
   private Stream<Finding> series(CpuWindow cpu, double load, int replicas) {
     return Stream.of(
-        new Finding(State.OK, "load", "%s on %d replicas".formatted(amount(load), replicas)),
+        Finding.ok("load", "%s on %d replicas".formatted(amount(load), replicas)),
         cpu.request().map(cores -> request(cores, cpu)).orElseGet(this::withoutARequest),
         Double.isFinite(cpu.limit())
-            ? new Finding(State.OK, "limit", amount(cpu.limit()))
-            : new Finding(
-                State.NOTE,
+            ? Finding.ok("limit", amount(cpu.limit()))
+            : Finding.note(
                 "limit",
                 "none is known; if replicas have one, set %s below it"
                     .formatted(platform.key("max_cpu_utilization"))),
-        new Finding(
-            State.NOTE,
+        Finding.note(
             "ceiling",
             "without %s, no count falls until a day is known, and then replicas stay below the use that they have run at"
                 .formatted(platform.key("max_cpu_utilization"))),
         window.present().contains(Series.READY_REPLICAS)
-            ? new Finding(State.OK, "readiness", "found, so replicas that start are no load")
-            : new Finding(
-                State.NOTE,
+            ? Finding.ok("readiness", "found, so replicas that start are no load")
+            : Finding.note(
                 "readiness",
                 "no series; if replicas use much CPU before they serve, set %s to that time"
                     .formatted(platform.key("startup_delay"))));
   }
 
   private Finding request(double cores, CpuWindow cpu) {
-    return new Finding(
-        State.OK,
+    return Finding.ok(
         "request",
         amount(cores)
             + cpu.warmCores().stream()
@@ -69,16 +63,12 @@ record CpuDiagnosis(MetricsWindow window, Platform platform) {
   private Finding withoutARequest() {
     return switch (platform) {
       case NOMAD ->
-          new Finding(
-              State.FAULT, "request", "Prometheus has no " + MetricNames.ALLOCS_CPU_ALLOCATED);
+          Finding.fault("request", "Prometheus has no " + MetricNames.ALLOCS_CPU_ALLOCATED);
       case SWARM ->
-          new Finding(
-              State.NOTE,
-              "request",
-              "swarmctl sends it: the service needs a CPU reservation or limit");
+          Finding.note(
+              "request", "swarmctl sends it: the service needs a CPU reservation or limit");
       case KUBERNETES ->
-          new Finding(
-              State.NOTE,
+          Finding.note(
               "request",
               "kube-state-metrics tells none: the pod template needs resources.requests.cpu");
     };

@@ -3,6 +3,7 @@ package io.productify.optimizer.tools.doctor;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.settings.SignalSettings;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
+import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsSource.Search;
@@ -14,13 +15,14 @@ import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.LoadSources;
+import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.view.advice.Platform;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -38,22 +40,6 @@ record Diagnosis(
   private static final int MAX_SUGGESTIONS = 5;
   private static final int SLOWEST_SCRAPE_SECONDS = 60;
 
-  /** The effect of a finding. */
-  enum State {
-    OK,
-    /** A feature is not available, or a count may be too high. */
-    NOTE,
-    /** There is no plan, or none that follows the load. */
-    FAULT;
-
-    String label() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
-  /** The result of one check; unless it is ok, the text has the remedy. */
-  record Finding(State state, String subject, String text) {}
-
   /**
    * Reads Prometheus.
    *
@@ -61,89 +47,84 @@ record Diagnosis(
    */
   List<Finding> findings(List<FoundLoad> loads) {
     MetricsReading reading = PrometheusReader.reading(settings, target, now);
+    MetricsWindow window = reading.window();
+    Optional<Double> rate = window.median(Series.REQUEST_RATE, NEWEST_POINTS);
     if (target.isCpu()) {
-      return reading.window().median(Series.REQUEST_RATE, NEWEST_POINTS).isEmpty()
-          ? List.of(
-              new Finding(
-                  State.FAULT,
-                  "load",
-                  "no CPU; "
-                      + reading.search().map(Search::remedy).orElse("wait for another scrape")))
-          : new CpuDiagnosis(reading.window(), platform).findings();
+      String remedy = reading.search().map(Search::remedy).orElse("wait for another scrape");
+      return rate.isEmpty()
+          ? List.of(Finding.fault("load", "no CPU; " + remedy))
+          : new CpuDiagnosis(window, platform).findings();
     }
-    List<FoundLoad> own =
-        loads.stream()
-            .filter(each -> each.load().equals(target.identity().loadOrDefault()))
-            .toList();
-    Optional<Double> rate =
-        reading
-            .window()
-            .median(Series.REQUEST_RATE, 1)
-            .or(() -> reading.window().median(Series.REQUEST_RATE, NEWEST_POINTS));
+    Optional<Double> newest = window.median(Series.REQUEST_RATE, 1).or(() -> rate);
+    List<FoundLoad> own = loads.stream().filter(each -> each.load().equals(namedLoad())).toList();
     List<Finding> findings = new ArrayList<>();
-    Optional<Finding> interval = scrapeInterval(own);
-    if (rate.isPresent()) {
-      findings.add(
-          new Finding(
-              State.OK,
-              "load",
-              TextTable.decimal(rate.get(), 1) + (isQueue() ? " items/s" : " requests/s")));
-    } else {
-      findings.add(noLoad(reading, own.isEmpty() ? loads : List.of()));
-    }
-    interval.ifPresent(findings::add);
+    String unit = isQueue() ? " items/s" : " requests/s";
+    findings.add(
+        newest.isPresent()
+            ? Finding.ok("load", TextTable.decimal(newest.get(), 1) + unit)
+            : noLoad(reading, own.isEmpty() ? loads : List.of()));
+    scrapeInterval(own).ifPresent(findings::add);
     namesakes(own).ifPresent(findings::add);
-    if (rate.isPresent() && isQueue()) {
-      findings.addAll(new QueueDiagnosis(PrometheusReader.queue(settings, target, now)).findings());
-    } else if (rate.isPresent() && isOfAModel()) {
-      findings.addAll(new ModelDiagnosis(reading.window(), platform).findings());
-    } else if (rate.isPresent()) {
-      findings.add(responseTime(reading.window()));
-      guessedCapacity(reading.window()).ifPresent(findings::add);
-      int step = settings.window().stepSeconds();
-      UsageHistory newest =
-          PrometheusReader.latencies(
-              settings,
-              signals,
-              target,
-              TimeGrid.endingAt(now, step, 1 + LatencyCapacity.STEP_SECONDS / step));
-      findings.add(histogram(newest));
-      findings.add(pastCounts(newest));
-      findings.addAll(
-          new SightDiagnosis(target.identity(), settings.series().sources(), platform)
-              .findings(loads));
-    }
-    if (rate.isPresent()) {
-      reading
-          .blindSpots()
-          .forEach(text -> findings.add(new Finding(State.NOTE, "blind spot", text)));
+    if (newest.isPresent()) {
+      findings.addAll(ofItsKind(window, loads));
+      reading.blindSpots().forEach(text -> findings.add(Finding.note("blind spot", text)));
     }
     if (platform == Platform.NOMAD
         && !isQueue()
         && !isOfAModel()
-        && (rate.isPresent() || !own.isEmpty())) {
+        && (newest.isPresent() || !own.isEmpty())) {
       findings.add(allocations(reading));
     }
     return findings;
   }
 
+  /** Checks what a queue, model servers or a service with requests need beside their load. */
+  private List<Finding> ofItsKind(MetricsWindow window, List<FoundLoad> loads) {
+    if (isQueue()) {
+      return new QueueDiagnosis(PrometheusReader.queue(settings, target, now)).findings();
+    }
+    if (isOfAModel()) {
+      return new ModelDiagnosis(window, platform).findings();
+    }
+    List<Finding> findings = new ArrayList<>(List.of(responseTime(window)));
+    if (!window.present().contains(Series.RESPONSE_TIME)) {
+      findings.add(guessedCapacity());
+    }
+    int step = settings.window().stepSeconds();
+    TimeGrid minutes = TimeGrid.endingAt(now, step, 1 + LatencyCapacity.STEP_SECONDS / step);
+    UsageHistory newest = PrometheusReader.latencies(settings, signals, target, minutes);
+    findings.add(histogram(newest));
+    findings.add(pastCounts(newest));
+    findings.addAll(new SightDiagnosis(target.identity(), sources(), platform).findings(loads));
+    return findings;
+  }
+
   /** Returns the first fault, or else the load. */
   Finding load(List<FoundLoad> loads) {
-    settings.series().sources().requireReadable(target.identity().loadOrDefault());
+    sources().requireReadable(namedLoad());
     List<Finding> all = findings(loads);
-    return all.stream().filter(one -> one.state() == State.FAULT).findFirst().orElse(all.get(0));
+    return all.stream().filter(Finding::isFault).findFirst().orElse(all.get(0));
+  }
+
+  /** Returns the policy, the labels or the resource to paste. */
+  String configuration() {
+    return platform.configuration(target, isQueue(), isOfAModel());
   }
 
   boolean isOfAModel() {
-    return settings
-        .series()
-        .sources()
-        .firstTokenSeconds(target.identity().loadOrDefault())
-        .isPresent();
+    return sources().firstTokenSeconds(namedLoad()).isPresent();
   }
 
   boolean isQueue() {
-    return settings.series().sources().isQueue(target.identity().loadOrDefault());
+    return sources().isQueue(namedLoad());
+  }
+
+  LoadSources sources() {
+    return settings.series().sources();
+  }
+
+  NamedLoad namedLoad() {
+    return target.identity().loadOrDefault();
   }
 
   private Finding noLoad(MetricsReading reading, List<FoundLoad> others) {
@@ -154,8 +135,7 @@ record Diagnosis(
             .limit(MAX_SUGGESTIONS)
             .collect(Collectors.joining(" or "));
     Search search = reading.search().orElseThrow();
-    return new Finding(
-        State.FAULT,
+    return Finding.fault(
         "load",
         "no request rate from %s; %s"
             .formatted(
@@ -170,9 +150,8 @@ record Diagnosis(
         .max(Integer::compare)
         .map(seconds ->
             seconds <= SLOWEST_SCRAPE_SECONDS
-                ? new Finding(State.OK, "interval", seconds + " s")
-                : new Finding(
-                    State.NOTE,
+                ? Finding.ok("interval", seconds + " s")
+                : Finding.note(
                     "interval",
                     "%d s, so a surge is seen minutes late: export and scrape it at least once a minute"
                         .formatted(seconds)));
@@ -184,8 +163,7 @@ record Diagnosis(
       return Optional.empty();
     }
     return Optional.of(
-        new Finding(
-            State.NOTE,
+        Finding.note(
             "name",
             "%d applications have it, and their loads add up: set %s to %s"
                 .formatted(
@@ -201,30 +179,25 @@ record Diagnosis(
   private Finding responseTime(MetricsWindow window) {
     return window
         .level(Series.RESPONSE_TIME)
-        .map(time -> new Finding(State.OK, "response time", TextTable.four(1000 * time) + " ms"))
+        .map(time -> Finding.ok("response time", TextTable.four(1000 * time) + " ms"))
         .orElse(
-            new Finding(
-                State.NOTE,
+            Finding.note(
                 "response time",
                 "not measured, so requests that wait are not noticed: name a load that has a histogram"));
   }
 
-  private Optional<Finding> guessedCapacity(MetricsWindow window) {
-    return Optional.of(
-            new Finding(
-                State.NOTE,
-                "capacity",
-                "a guess from the replica's size, so no served share is reported: set %s to what one replica serves, in the unit of the load"
-                    .formatted(platform.key("requests_per_second_per_replica"))))
-        .filter(any -> !window.present().contains(Series.RESPONSE_TIME));
+  private Finding guessedCapacity() {
+    return Finding.note(
+        "capacity",
+        "a guess from the replica's size, so no served share is reported: set %s to what one replica serves, in the unit of the load"
+            .formatted(platform.key("requests_per_second_per_replica")));
   }
 
   private Finding pastCounts(UsageHistory newest) {
     String subject = "past counts";
     return newest.has(Usage.RUNNING)
-        ? new Finding(State.OK, subject, "found, so the history can tell a capacity")
-        : new Finding(
-            State.NOTE,
+        ? Finding.ok(subject, "found, so the history can tell a capacity")
+        : Finding.note(
             subject,
             "none, so the history tells no capacity: turn on the proxy's health checks"
                 + switch (platform) {
@@ -237,32 +210,27 @@ record Diagnosis(
 
   private static Finding histogram(UsageHistory newest) {
     return newest.has(Usage.LATENCY_SECONDS)
-        ? new Finding(
-            State.OK, "histogram", "has buckets; latency_ms should be one of their bounds")
-        : new Finding(
-            State.NOTE, "histogram", "no buckets with requests: export them if you set latency_ms");
+        ? Finding.ok("histogram", "has buckets; latency_ms should be one of their bounds")
+        : Finding.note("histogram", "no buckets with requests: export them if you set latency_ms");
   }
 
   private Finding allocations(MetricsReading reading) {
     String subject = "Nomad's series";
-    return reading
-        .sizeDoubt()
-        .map(why -> new Finding(State.NOTE, subject, why))
-        .or(() ->
-            reading
-                .allocation()
-                .map(size ->
-                    "a replica has %s MHz and %s MiB"
-                        .formatted(
-                            TextTable.four(size.cpuMhz()),
-                            TextTable.four(size.memoryBytes() / (1 << 20))))
-                .map(text -> new Finding(State.OK, subject, text)))
-        .orElse(
-            new Finding(
-                State.NOTE,
-                subject,
-                target.identity().job().isEmpty()
-                    ? "not tied to this load, because no job is named. For CPU as a secondary metric and the reactive rules, set job and group"
-                    : "none of this job: check namespace, group and job, which is its name and not its ID, and set publish_allocation_metrics in Nomad"));
+    if (reading.sizeDoubt().isPresent()) {
+      return Finding.note(subject, reading.sizeDoubt().get());
+    }
+    if (reading.allocation().isPresent()) {
+      Allocation size = reading.allocation().get();
+      return Finding.ok(
+          subject,
+          "a replica has %s MHz and %s MiB"
+              .formatted(
+                  TextTable.four(size.cpuMhz()), TextTable.four(size.memoryBytes() / (1 << 20))));
+    }
+    return Finding.note(
+        subject,
+        target.identity().job().isEmpty()
+            ? "not tied to this load, because no job is named. For CPU as a secondary metric and the reactive rules, set job and group"
+            : "none of this job: check namespace, group and job, which is its name and not its ID, and set publish_allocation_metrics in Nomad");
   }
 }

@@ -23,6 +23,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -88,7 +89,7 @@ public final class Doctor extends Tool {
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     OptimizerConfig config = checked(Configuration::read);
     checked(() -> SettingsWarnings.of(config)).forEach(text -> print("warning: " + text + "\n"));
     PrometheusSettings settings = checked(() -> application.settings(config));
@@ -97,42 +98,34 @@ public final class Doctor extends Tool {
     Platform platform =
         checked(() ->
             platformName == null
-                ? Platform.of("optimizer.platform", config.platform())
+                ? ApplicationOptions.platform(config)
                 : Platform.of("--platform", platformName));
     Optional<ScalingTarget> target = checked(() -> target(settings, platform));
     Optional<String> ofReplicas = checked(() -> replicaMatchers(target, settings));
     if (config.timezone().isEmpty()
         && target.filter(one -> config.appTimezone().containsKey(one.name())).isEmpty()) {
-      print(
-          "warning: "
-              + NO_TIME_ZONE.formatted(
-                  platform == Platform.KUBERNETES
-                      ? "the chart's value timezone"
-                      : "OPTIMIZER_TIMEZONE")
-              + "\n");
+      String setting =
+          platform == Platform.KUBERNETES ? "the chart's value timezone" : "OPTIMIZER_TIMEZONE";
+      print("warning: " + NO_TIME_ZONE.formatted(setting) + "\n");
     }
     Instant now = clock.instant();
-    try {
-      List<FoundLoad> loads = PrometheusReader.loads(settings, now);
-      Function<ScalingTarget, Diagnosis> diagnosis =
-          one -> new Diagnosis(settings, signals, one, now, platform);
-      if (target.isPresent()) {
-        return report(diagnosis.apply(target.get()), loads, ofReplicas);
-      }
-      int ofNomad =
-          platform == Platform.NOMAD
-              ? checkNomad(config.nomad(), settings, one -> diagnosis.apply(one).load(loads))
-              : 0;
-      return Math.max(ofNomad, list(loads, settings, platform));
-    } catch (IllegalArgumentException e) {
-      return failed(String.valueOf(e.getMessage()));
+    List<FoundLoad> loads = PrometheusReader.loads(settings, now);
+    Function<ScalingTarget, Diagnosis> diagnosis =
+        one -> new Diagnosis(settings, signals, one, now, platform);
+    if (target.isPresent()) {
+      return report(diagnosis.apply(target.get()), loads, ofReplicas);
     }
+    int ofNomad =
+        platform == Platform.NOMAD
+            ? checkNomad(config.nomad(), settings, one -> diagnosis.apply(one).load(loads))
+            : 0;
+    return Math.max(ofNomad, list(loads, settings, platform));
   }
 
   private Optional<ScalingTarget> target(PrometheusSettings settings, Platform platform) {
     Optional.ofNullable(named).ifPresent(application::name);
     return application.isGiven() || task != null
-        ? Optional.of(application.target(task == null ? "" : task, settings, () -> platform))
+        ? Optional.of(application.target(task, settings, () -> platform))
         : Optional.empty();
   }
 
@@ -147,11 +140,9 @@ public final class Doctor extends Tool {
             .filter(settings.series().sources()::mayCountErrors)
             .isPresent(),
         "--replica-matchers needs a --load of requests that counts errors");
-    try {
-      return Optional.of((String) Parameter.REPLICA_MATCHERS.accept(replicaMatchers));
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("--replica-matchers " + e.getMessage(), e);
-    }
+    return Optional.of(
+        (String)
+            named("--replica-matchers ", () -> Parameter.REPLICA_MATCHERS.accept(replicaMatchers)));
   }
 
   private int list(List<FoundLoad> loads, PrometheusSettings settings, Platform platform) {
@@ -200,13 +191,9 @@ public final class Doctor extends Tool {
   }
 
   private int report(Diagnosis diagnosis, List<FoundLoad> loads, Optional<String> ofReplicas) {
-    List<Diagnosis.Finding> findings = new ArrayList<>(diagnosis.findings(loads));
-    if (!diagnosis.isOfAModel()
-        && findings.stream().noneMatch(finding -> finding.state() == Diagnosis.State.FAULT)) {
-      findings.addAll(
-          new ResourceDiagnosis(
-                  diagnosis.settings(), diagnosis.target(), diagnosis.now(), diagnosis.platform())
-              .findings(ofReplicas, new LimitDiagnosis(diagnosis)));
+    List<Finding> findings = new ArrayList<>(diagnosis.findings(loads));
+    if (!diagnosis.isOfAModel() && findings.stream().noneMatch(Finding::isFault)) {
+      findings.addAll(new ResourceDiagnosis(diagnosis).findings(ofReplicas));
     }
     if (printsAFault(findings)) {
       return failed(
@@ -214,18 +201,14 @@ public final class Doctor extends Tool {
               ? "there would be no plan that follows the queue"
               : "there would be no plan");
     }
-    print(
-        "\n"
-            + diagnosis
-                .platform()
-                .configuration(diagnosis.target(), diagnosis.isQueue(), diagnosis.isOfAModel()));
+    print("\n" + diagnosis.configuration());
     return 0;
   }
 
   private int checkNomad(
       OptimizerConfig.NomadKeys keys,
       PrometheusSettings settings,
-      Function<ScalingTarget, Diagnosis.Finding> loadOf) {
+      Function<ScalingTarget, Finding> loadOf) {
     if (Stream.of("NOMAD_ADDR", "NOMAD_TOKEN", "OPTIMIZER_NOMAD_ADDRESS")
             .allMatch(name -> System.getenv().getOrDefault(name, "").isEmpty())
         && keys.address().equals(LOCAL_NOMAD)) {
@@ -243,11 +226,13 @@ public final class Doctor extends Tool {
     }
   }
 
-  private boolean printsAFault(List<Diagnosis.Finding> findings) {
+  private boolean printsAFault(List<Finding> findings) {
     TextTable table = new TextTable(3);
-    findings.forEach(finding ->
-        table.row(finding.state().label(), finding.subject(), Excerpt.line(finding.text())));
+    for (Finding finding : findings) {
+      String state = finding.state().name().toLowerCase(Locale.ROOT);
+      table.row(state, finding.subject(), Excerpt.line(finding.text()));
+    }
     print(table.toString());
-    return findings.stream().anyMatch(finding -> finding.state() == Diagnosis.State.FAULT);
+    return findings.stream().anyMatch(Finding::isFault);
   }
 }

@@ -12,8 +12,6 @@ import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.plan.reason.LimitAdvice;
 import io.productify.optimizer.plan.reason.PresentUse;
-import io.productify.optimizer.tools.doctor.Diagnosis.Finding;
-import io.productify.optimizer.tools.doctor.Diagnosis.State;
 import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.view.advice.Platform;
 import java.util.List;
@@ -35,7 +33,7 @@ record LimitDiagnosis(Diagnosis of) {
             platform.orchestrator(),
             replicas,
             Math.max(platform.exampleMinimum(), advice.replicas(load)))
-        .map(text -> new Finding(State.NOTE, "saving", text));
+        .map(text -> Finding.note("saving", text));
   }
 
   /**

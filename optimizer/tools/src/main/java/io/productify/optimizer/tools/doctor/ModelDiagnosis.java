@@ -3,8 +3,6 @@ package io.productify.optimizer.tools.doctor;
 import io.productify.optimizer.learn.resource.ModelWindow;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
-import io.productify.optimizer.tools.doctor.Diagnosis.Finding;
-import io.productify.optimizer.tools.doctor.Diagnosis.State;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.view.advice.Platform;
 import java.util.List;
@@ -19,12 +17,11 @@ record ModelDiagnosis(MetricsWindow window, Platform platform) {
 
   List<Finding> findings() {
     if (!window.present().containsAll(ModelWindow.REQUIRED)) {
-      return List.of(new Finding(State.FAULT, "tokens", ModelWindow.INCOMPLETE));
+      return List.of(Finding.fault("tokens", ModelWindow.INCOMPLETE));
     }
     String tokens = TextTable.decimal(level(Series.COMPUTED_TOKENS), 0);
     return Stream.concat(
-            Stream.of(new Finding(State.OK, "tokens", tokens + " are computed in a second")),
-            stops().stream())
+            Stream.of(Finding.ok("tokens", tokens + " are computed in a second")), stops().stream())
         .toList();
   }
 
@@ -39,8 +36,7 @@ record ModelDiagnosis(MetricsWindow window, Platform platform) {
           case KUBERNETES -> "the pod's terminationGracePeriodSeconds";
         };
     return Optional.of(
-            new Finding(
-                State.NOTE,
+            Finding.note(
                 "stops",
                 "a response streams for %d s in the mean, and a scale-down cuts it unless the server waits: check that its shutdown timeout and %s are at least %d s"
                     .formatted(Math.round(seconds), grace, LONG_RESPONSE * Math.round(seconds))))

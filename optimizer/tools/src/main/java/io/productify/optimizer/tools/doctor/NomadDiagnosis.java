@@ -7,8 +7,6 @@ import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
-import io.productify.optimizer.tools.doctor.Diagnosis.Finding;
-import io.productify.optimizer.tools.doctor.Diagnosis.State;
 import io.productify.optimizer.view.advice.PolicyBlock;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,8 +51,7 @@ record NomadDiagnosis(
       only.ifPresent(all::remove);
       if (only.isPresent() && !all.isEmpty()) {
         findings.add(
-            new Finding(
-                State.NOTE,
+            Finding.note(
                 "namespaces",
                 "NOMAD_NAMESPACE leaves out %s, also for an agent: set it to *"
                     .formatted(String.join(", ", all))));
@@ -64,15 +61,12 @@ record NomadDiagnosis(
     }
     return findings.isEmpty()
         ? List.of(
-            new Finding(
-                State.NOTE,
-                "Nomad",
-                "shows no namespace: set NOMAD_TOKEN to the token of the agent"))
+            Finding.note("Nomad", "shows no namespace: set NOMAD_TOKEN to the token of the agent"))
         : findings;
   }
 
   private static Finding notChecked(String subject, IllegalArgumentException cause) {
-    return new Finding(State.NOTE, subject, "is not checked; " + cause.getMessage());
+    return Finding.note(subject, "is not checked; " + cause.getMessage());
   }
 
   private void addNamespace(String namespace, List<Finding> findings) {
@@ -81,15 +75,13 @@ record NomadDiagnosis(
     List<String> required = missing.stream().filter(name -> !name.equals(READ_JOB)).toList();
     if (!required.isEmpty()) {
       findings.add(
-          new Finding(
-              State.NOTE,
+          Finding.note(
               subject,
               "the token lacks %s, so an agent with it scales nothing here: add namespace %s { policy = \"scale\" }"
                   .formatted(String.join(", ", required), PolicyBlock.quoted(namespace))));
     } else if (!missing.isEmpty()) {
       findings.add(
-          new Finding(
-              State.NOTE,
+          Finding.note(
               subject,
               "the token lacks read-job, so the plugin infers deployments, and sees no drain"));
     }
@@ -100,12 +92,10 @@ record NomadDiagnosis(
 
   private void addChecks(String subject, NomadPolicies.Checks checks, List<Finding> findings) {
     List<Check> ours = checks.read().stream().filter(NomadDiagnosis::namesThePlugin).toList();
-    findings.add(
-        new Finding(State.OK, subject, "checks that name %s: %d".formatted(STRATEGY, ours.size())));
+    findings.add(Finding.ok(subject, "checks that name %s: %d".formatted(STRATEGY, ours.size())));
     if (!checks.unread().isEmpty()) {
       findings.add(
-          new Finding(
-              State.NOTE,
+          Finding.note(
               subject,
               "policies that are not checked: %d, such as that of %s; %s"
                   .formatted(checks.unread().size(), checks.unread().get(0), checks.cause())));
@@ -123,14 +113,14 @@ record NomadDiagnosis(
   private Finding ofCheck(Check check) {
     String subject = String.join("/", check.namespace(), check.job(), check.group());
     if (!check.enabled()) {
-      return new Finding(State.NOTE, subject, "the policy is not enabled, or its job is stopped");
+      return Finding.note(subject, "the policy is not enabled, or its job is stopped");
     }
     try {
       ScalingTarget target = targetOf(check);
       Finding load =
           Set.of("node-share", "reactive", "hold")
                   .contains(check.block().getOrDefault("engine", ""))
-              ? new Finding(State.OK, "", "its engine needs no load")
+              ? Finding.ok("", "its engine needs no load")
               : loadOf.apply(target);
       Finding asked = asked(target, load);
       return new Finding(
@@ -139,22 +129,20 @@ record NomadDiagnosis(
           "%s: %s; %s"
               .formatted(target.identity().loadOrDefault().text(), load.text(), asked.text()));
     } catch (IllegalArgumentException e) {
-      return new Finding(State.FAULT, subject, "its load cannot be read: " + e.getMessage());
+      return Finding.fault(subject, "its load cannot be read: " + e.getMessage());
     }
   }
 
   private Finding asked(ScalingTarget target, Finding load) {
     if (!scraped.hasOptimizer()) {
-      return new Finding(
-          State.NOTE, "", "let Prometheus scrape the optimizer, to see whether that is asked");
+      return Finding.note("", "let Prometheus scrape the optimizer, to see whether that is asked");
     }
     if (scraped.plans(target)) {
-      return new Finding(State.OK, "", "the optimizer is asked for it");
+      return Finding.ok("", "the optimizer is asked for it");
     }
-    return new Finding(
-        State.FAULT,
+    return Finding.fault(
         "",
-        load.state() == State.FAULT
+        load.isFault()
             ? "the optimizer has no plan for it"
             : "the optimizer is not asked for it, or refuses it: check the agent's namespace, token and log");
   }

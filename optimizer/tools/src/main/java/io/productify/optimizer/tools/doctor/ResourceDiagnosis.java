@@ -1,6 +1,5 @@
 package io.productify.optimizer.tools.doctor;
 
-import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricsSource.ResourceQuery;
 import io.productify.optimizer.load.ResourceUse;
@@ -8,12 +7,9 @@ import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSources;
 import io.productify.optimizer.load.source.NamedLoad;
-import io.productify.optimizer.tools.doctor.Diagnosis.Finding;
-import io.productify.optimizer.tools.doctor.Diagnosis.State;
 import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.view.advice.Platform;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,8 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks which resources the replicas behind a load of requests export, and how busy they are. */
-record ResourceDiagnosis(
-    PrometheusSettings settings, ScalingTarget target, Instant now, Platform platform) {
+record ResourceDiagnosis(Diagnosis of) {
 
   private static final String SUBJECT = "resources";
   private static final String MATCHERS = "replica_matchers";
@@ -38,16 +33,16 @@ record ResourceDiagnosis(
    *
    * @param matchers those that the user has given
    */
-  List<Finding> findings(Optional<String> matchers, LimitDiagnosis saving) {
-    LoadSources sources = settings.series().sources();
-    NamedLoad load = target.identity().loadOrDefault();
+  List<Finding> findings(Optional<String> matchers) {
+    LoadSources sources = of.sources();
+    NamedLoad load = of.namedLoad();
     if (!sources.mayCountErrors(load)) {
       return List.of();
     }
     List<Finding> findings = new ArrayList<>();
     List<ResourceUse> uses = read(matchers);
     if (uses.isEmpty()) {
-      List<LabelMatcher> names = PrometheusReader.namesOfReplicas(settings, now);
+      List<LabelMatcher> names = PrometheusReader.namesOfReplicas(of.settings(), of.now());
       Optional<String> own =
           names.stream().filter(this::isOwn).findFirst().map(LabelMatcher::toString);
       uses = own.isPresent() ? read(own) : uses;
@@ -55,21 +50,22 @@ record ResourceDiagnosis(
     }
     uses.stream().map(ResourceDiagnosis::busy).forEach(findings::add);
     limit(uses, sources.seesOverload(load)).ifPresent(findings::add);
-    if (!target.isCpu() && !sources.isQueue(load)) {
-      saving.finding(asItsCallerNamesIt(), uses).ifPresent(findings::add);
+    if (!of.target().isCpu() && !sources.isQueue(load)) {
+      new LimitDiagnosis(of).finding(asItsCallerNamesIt(), uses).ifPresent(findings::add);
     }
     return List.copyOf(findings);
   }
 
   private List<ResourceUse> read(Optional<String> matchers) {
     return PrometheusReader.resources(
-        settings, new ResourceQuery(asItsCallerNamesIt(), platform.orchestrator(), matchers, now));
+        of.settings(),
+        new ResourceQuery(asItsCallerNamesIt(), of.platform().orchestrator(), matchers, of.now()));
   }
 
   private ScalingTarget asItsCallerNamesIt() {
-    Identity given = target.identity();
-    if (platform != Platform.KUBERNETES || given.namespace().isEmpty()) {
-      return target;
+    Identity given = of.target().identity();
+    if (of.platform() != Platform.KUBERNETES || given.namespace().isEmpty()) {
+      return of.target();
     }
     String kind = given.job().isEmpty() ? ANY_KIND : given.job();
     return ScalingTarget.of(
@@ -79,7 +75,7 @@ record ResourceDiagnosis(
   }
 
   private boolean isOwn(LabelMatcher name) {
-    Identity identity = target.identity();
+    Identity identity = of.target().identity();
     return Stream.of(identity.loadOrDefault().name(), identity.name(), identity.job())
         .map(ResourceDiagnosis::plain)
         .anyMatch(plain(name.value())::equals);
@@ -91,19 +87,18 @@ record ResourceDiagnosis(
   }
 
   private Finding toName(String matchers) {
-    return new Finding(
-        State.NOTE,
+    return Finding.note(
         SUBJECT,
         "replicas of this name export them; %sset %s"
             .formatted(
                 lacksPods()
                     ? "name the workload with --namespace and --app, or "
                     : "to read them, ",
-                platform.setting(MATCHERS, matchers)));
+                of.platform().setting(MATCHERS, matchers)));
   }
 
   private boolean lacksPods() {
-    return platform == Platform.KUBERNETES && target.identity().namespace().isEmpty();
+    return of.platform() == Platform.KUBERNETES && of.target().identity().namespace().isEmpty();
   }
 
   private Finding none(List<LabelMatcher> names) {
@@ -120,15 +115,14 @@ record ResourceDiagnosis(
     } else {
       remedy =
           "if the replicas export them, set %s, such as to %s"
-              .formatted(platform.key(MATCHERS), others);
+              .formatted(of.platform().key(MATCHERS), others);
     }
-    return new Finding(State.NOTE, SUBJECT, "no workers or event loop found: " + remedy);
+    return Finding.note(SUBJECT, "no workers or event loop found: " + remedy);
   }
 
   private static Finding busy(ResourceUse use) {
     double busy = Arrays.stream(use.busy()).filter(Double::isFinite).average().orElseThrow();
-    return new Finding(
-        State.OK,
+    return Finding.ok(
         use.name(),
         Double.isNaN(use.limit())
             ? TextTable.decimal(busy, 1) + " busy in the mean replica, of an unknown number"
@@ -147,14 +141,13 @@ record ResourceDiagnosis(
       return Optional.empty();
     }
     return Optional.of(
-        new Finding(
-            State.NOTE,
+        Finding.note(
             "limit",
             "unknown%s: set %s to the requests that one replica works on at once"
                 .formatted(
                     seesOverload
                         ? ""
                         : ", and nothing shows an overload, so plans keep more replicas",
-                    platform.key("concurrency_per_replica"))));
+                    of.platform().key("concurrency_per_replica"))));
   }
 }

@@ -8,8 +8,6 @@ import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSources;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Sight;
-import io.productify.optimizer.tools.doctor.Diagnosis.Finding;
-import io.productify.optimizer.tools.doctor.Diagnosis.State;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.view.advice.Platform;
 import java.util.List;
@@ -41,12 +39,11 @@ record SightDiagnosis(Identity identity, LoadSources sources, Platform platform)
   private Finding sight() {
     NamedLoad load = identity.loadOrDefault();
     if (sources.seesOverload(load)) {
-      return new Finding(State.OK, SUBJECT, "its source would see one");
+      return Finding.ok(SUBJECT, "its source would see one");
     }
     String unseen =
         "cannot see waiting, refusals or clients that leave, and plans keep more replicas: name the load of a proxy";
-    return new Finding(
-        State.NOTE,
+    return Finding.note(
         SUBJECT,
         NamedLoad.BUILT_IN.contains(load.source())
             ? "this load " + unseen
@@ -64,17 +61,15 @@ record SightDiagnosis(Identity identity, LoadSources sources, Platform platform)
                   inside,
                   "the replicas count %s, so some do not pass this proxy".formatted(rate(inside))));
     }
-    return choice
-        .best()
-        .filter(FoundLoad::isCountedByProxy)
-        .map(proxy -> better(proxy, "a proxy counts all of its requests, and sees an overload"))
-        .or(() ->
-            partial.map(proxy ->
-                new Finding(
-                    State.OK,
-                    "proxy",
-                    "%s counts only %s, so keep this load"
-                        .formatted(proxy.load().text(), rate(proxy)))));
+    Optional<FoundLoad> best = choice.best().filter(FoundLoad::isCountedByProxy);
+    if (best.isPresent()) {
+      return Optional.of(
+          better(best.get(), "a proxy counts all of its requests, and sees an overload"));
+    }
+    return partial.map(proxy ->
+        Finding.ok(
+            "proxy",
+            "%s counts only %s, so keep this load".formatted(proxy.load().text(), rate(proxy))));
   }
 
   private Finding better(FoundLoad load, String why) {
@@ -82,10 +77,8 @@ record SightDiagnosis(Identity identity, LoadSources sources, Platform platform)
         load.matchers().isEmpty()
             ? ""
             : " and " + platform.setting("load_matchers", LabelMatcher.text(load.matchers()));
-    return new Finding(
-        State.NOTE,
-        "better load",
-        why + ": set " + platform.setting("load", load.load().text()) + matchers);
+    return Finding.note(
+        "better load", why + ": set " + platform.setting("load", load.load().text()) + matchers);
   }
 
   private static String rate(FoundLoad load) {

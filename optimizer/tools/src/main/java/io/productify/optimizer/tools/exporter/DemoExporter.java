@@ -3,14 +3,13 @@ package io.productify.optimizer.tools.exporter;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.tools.Tool;
-import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -76,12 +75,12 @@ public final class DemoExporter extends Tool {
 
   /** Serves until the process is stopped; returns 2 if an option is wrong or the port is taken. */
   @Override
-  public Integer call() throws InterruptedException {
+  protected int run() {
     try (ExporterServer server = start()) {
       print(
           "demo-exporter: http://%s:%d/metrics serves %s%n"
               .formatted(address, server.port(), apps));
-      new CountDownLatch(1).await();
+      new Semaphore(0).acquireUninterruptibly();
       return 0;
     } catch (IllegalArgumentException e) {
       throw new ParameterException(command(), String.valueOf(e.getMessage()), e);
@@ -92,19 +91,14 @@ public final class DemoExporter extends Tool {
   }
 
   /**
-   * Starts the server, which runs until the returned object is closed.
+   * Starts the server, which runs until it is closed.
    *
    * @throws IOException if the address is not available
    */
-  public Closeable listen() throws IOException {
-    return start();
-  }
-
-  ExporterServer start() throws IOException {
-    require(port >= 0 && port <= 65_535, "--port must be 0 to 65535, was " + port);
-    require(
-        speed > 0 && speed <= 86_400, "--speed must be above 0 and at most 86400, was " + speed);
-    require(replicas >= 0 && replicas <= 1000, "--replicas must be 0 to 1000, was " + replicas);
+  public ExporterServer start() throws IOException {
+    requireWithin("--port", port, 0, 65_535);
+    requirePositive("--speed", speed, 86_400);
+    requireWithin("--replicas", replicas, 0, 1000);
     LoadShape shape = new LoadShape(troughRps, peakRps, burstRps, BURSTS_PER_DAY);
     Map<ScalingTarget, DemoApp> served = new LinkedHashMap<>();
     for (String app : apps) {

@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /** HTTP server of the demo: {@code /metrics} for Prometheus, {@code /load} to change the load. */
-final class ExporterServer implements Closeable {
+public final class ExporterServer implements Closeable {
 
   private static final int THREADS = 4;
   private static final String HELP =

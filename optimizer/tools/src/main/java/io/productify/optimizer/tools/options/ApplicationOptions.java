@@ -1,6 +1,5 @@
 package io.productify.optimizer.tools.options;
 
-import io.productify.optimizer.adapters.prometheus.client.Endpoint;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
@@ -9,23 +8,18 @@ import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.view.advice.Platform;
-import io.productify.optimizer.wiring.PrometheusWiring;
-import io.productify.optimizer.wiring.config.Configuration;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
-import io.productify.timeout.FixedTimeout;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Options that select Prometheus, and an application in it as a policy would. */
 public class ApplicationOptions {
-
-  /** Queries over weeks, or over all applications, take longer than those of the service. */
-  private static final int TIMEOUT_MS = (int) FixedTimeout.ofSeconds(60).toMillis();
 
   @Option(
       names = "--load",
@@ -67,11 +61,7 @@ public class ApplicationOptions {
   @Option(names = "--group", paramLabel = "NAME", description = "Nomad task group.")
   private @Nullable String group;
 
-  @Option(
-      names = "--prometheus",
-      paramLabel = "URL",
-      description = "Address of Prometheus; default: the configured one.")
-  private @Nullable String url;
+  @Mixin private final PrometheusAddress address = new PrometheusAddress();
 
   /** Tells whether any option says something of an application. */
   public boolean isGiven() {
@@ -93,23 +83,15 @@ public class ApplicationOptions {
   /**
    * Returns the application.
    *
-   * @param task Nomad task; empty for the one that a policy without it would mean
+   * @param task Nomad task; null for the one that a policy without it would mean
+   * @param platform tells whose series of CPU are meant
    * @throws IllegalArgumentException if an option is missing or wrong
    */
-  public ScalingTarget target(String task, PrometheusSettings settings) {
-    return target(
-        task, settings, () -> Platform.of("optimizer.platform", Configuration.read().platform()));
-  }
-
-  /**
-   * Returns the application on a platform.
-   *
-   * @param platform tells whose series of CPU are meant
-   */
   public ScalingTarget target(
-      String task, PrometheusSettings settings, Supplier<Platform> platform) {
+      @Nullable String task, PrometheusSettings settings, Supplier<Platform> platform) {
     Optional<NamedLoad> named =
-        Optional.ofNullable(load).map(given -> option("--load", () -> readable(given, settings)));
+        Optional.ofNullable(load)
+            .map(given -> Tool.named("--load ", () -> readable(given, settings)));
     boolean ofQuery = named.filter(NamedLoad::isQuery).isPresent();
     Tool.require(ofQuery || query == null, "--query needs --load query");
     Tool.require(!ofQuery || matchers == null, "--load-matchers cannot narrow a query");
@@ -117,13 +99,20 @@ public class ApplicationOptions {
         named.isPresent() || !text(app).isEmpty(),
         "--app must not be empty, unless --load is given");
     List<LabelMatcher> narrowed =
-        option("--load-matchers", () -> LabelMatcher.parseAll(text(matchers)));
+        Tool.named("--load-matchers ", () -> LabelMatcher.parseAll(text(matchers)));
     String name =
         text(app).isEmpty() ? Identity.nameFor(named.orElseThrow(), text(job)) : text(app);
     return named.filter(NamedLoad::isCpu).isPresent()
-        ? ofCpu(platform.get().orchestrator(), name, narrowed, task)
+        ? ofCpu(platform.get().orchestrator(), name, narrowed, text(task))
         : ScalingTarget.of(
-            text(group), new Identity(name, text(namespace), text(job), named, narrowed), task);
+            text(group),
+            new Identity(name, text(namespace), text(job), named, narrowed),
+            text(task));
+  }
+
+  /** Returns the platform of the service's configuration. */
+  public static Platform platform(OptimizerConfig config) {
+    return Platform.of("optimizer.platform", config.platform());
   }
 
   /** Names the replicas as the caller on that platform does. */
@@ -161,41 +150,12 @@ public class ApplicationOptions {
     return named;
   }
 
-  private static <T> T option(String name, Supplier<T> parser) {
-    try {
-      return parser.get();
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(name + " " + e.getMessage(), e);
-    }
-  }
-
   private static String text(@Nullable String given) {
     return given == null ? "" : given.strip();
   }
 
-  /**
-   * Returns the configured connection and series, with the address of {@code --prometheus}.
-   *
-   * @throws IllegalArgumentException if the address is invalid
-   */
+  /** Returns the configured connection and series, with the address of {@code --prometheus}. */
   public PrometheusSettings settings(OptimizerConfig config) {
-    return settings(config, url);
-  }
-
-  public static PrometheusSettings settings(OptimizerConfig config, @Nullable String url) {
-    PrometheusSettings configured = PrometheusWiring.prometheus(config);
-    Endpoint endpoint = configured.endpoint();
-    String address = url == null ? endpoint.url() : url;
-    try {
-      return new PrometheusSettings(
-          endpoint.at(address, TIMEOUT_MS),
-          configured.window(),
-          configured.series(),
-          configured.limits());
-    } catch (IllegalArgumentException e) {
-      String reason = String.valueOf(e.getMessage());
-      throw new IllegalArgumentException(
-          url == null ? reason : reason.replace("optimizer.prometheus-url", "--prometheus"), e);
-    }
+    return address.settings(config);
   }
 }

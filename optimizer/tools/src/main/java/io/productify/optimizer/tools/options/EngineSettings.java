@@ -3,6 +3,7 @@ package io.productify.optimizer.tools.options;
 import io.productify.optimizer.plan.engine.policy.PolicyField;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.view.baseline.NamedSettings;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -39,9 +40,7 @@ public final class EngineSettings {
     settings.forEach((key, value) ->
         PolicyField.of(key)
             .ifPresent(field -> {
-              if (field.parse(value).isEmpty()) {
-                throw new IllegalArgumentException("%s must be %s".formatted(key, field.legal()));
-              }
+              Tool.require(field.parse(value).isPresent(), key + " must be " + field.legal());
               policy.put(key, value);
             }));
     return policy;
@@ -57,11 +56,7 @@ public final class EngineSettings {
                   new IllegalArgumentException(
                       "there is no planning parameter %s%s, there are %s"
                           .formatted(key, Parameter.hint(key), Parameter.keys())));
-      try {
-        accepted.put(parameter, parameter.accept(value));
-      } catch (IllegalArgumentException e) {
-        throw new IllegalArgumentException(key + " " + e.getMessage(), e);
-      }
+      accepted.put(parameter, Tool.named(key + " ", () -> parameter.accept(value)));
     });
     return accepted;
   }

@@ -61,13 +61,8 @@ public final class PrometheusReader {
         settings, source -> load(source, target, steps, () -> hint(settings, target, steps)));
   }
 
-  /** Does the same with any source. */
-  public static Trace load(HistorySource source, ScalingTarget target, TimeGrid steps) {
-    return load(source, target, steps, () -> "");
-  }
-
   /** Prometheus dates a rate at the end of its interval, a trace at the beginning. */
-  private static Trace load(
+  static Trace load(
       HistorySource source, ScalingTarget target, TimeGrid steps, Supplier<String> hint) {
     TimeGrid ends = new TimeGrid(steps.epochSecondAt(1), steps.stepSeconds(), steps.length());
     double[] rates =
@@ -78,7 +73,7 @@ public final class PrometheusReader {
       throw new IllegalArgumentException(
           "Prometheus has no load of %s from %s to %s%s"
               .formatted(
-                  described(target),
+                  target.identity().load().map(NamedLoad::text).orElse(target.name()),
                   Instant.ofEpochSecond(steps.startEpochSecond()),
                   Instant.ofEpochSecond(ends.endEpochSecond()),
                   hint.get()));
@@ -118,23 +113,17 @@ public final class PrometheusReader {
   public static MetricsReading reading(
       PrometheusSettings settings, ScalingTarget target, Instant now) {
     // Without a count, no replica is taken for one too many.
-    return ofTheSource(
-        settings,
-        source ->
-            awaited(
-                source.read(
-                    new MetricsQuery(target, target.isCpu() ? 0 : 1, now, Size.OPTIONAL, false))));
+    MetricsQuery query =
+        new MetricsQuery(target, target.isCpu() ? 0 : 1, now, Size.OPTIONAL, false);
+    return ofTheSource(settings, source -> awaited(source.read(query)));
   }
 
   /** Returns the resources of the replicas. The load comes first, because it may name them. */
   public static List<ResourceUse> resources(PrometheusSettings settings, ResourceQuery query) {
+    MetricsQuery load = new MetricsQuery(query.target(), 1, query.now(), Size.REPORTED, false);
     return ofTheSource(
         settings,
-        source ->
-            awaited(
-                source
-                    .read(new MetricsQuery(query.target(), 1, query.now(), Size.REPORTED, false))
-                    .thenCompose(window -> source.readResources(query))));
+        source -> awaited(source.read(load).thenCompose(window -> source.readResources(query))));
   }
 
   /** Returns the matchers that may name the replicas which export any resource. */
@@ -146,13 +135,11 @@ public final class PrometheusReader {
    * Returns the last hour of a queue. The window comes first, because it finds the scrape interval.
    */
   public static QueueReading queue(PrometheusSettings settings, ScalingTarget target, Instant now) {
+    MetricsQuery load = new MetricsQuery(target, 1, now, Size.OPTIONAL, false);
     return ofTheSource(
         settings,
         source ->
-            awaited(
-                source
-                    .read(new MetricsQuery(target, 1, now, Size.OPTIONAL, false))
-                    .thenCompose(window -> source.readQueue(target, 3600, now))));
+            awaited(source.read(load).thenCompose(window -> source.readQueue(target, 3600, now))));
   }
 
   /**
@@ -181,10 +168,6 @@ public final class PrometheusReader {
             .findFirst()
             .map(each -> "; did you mean %s?".formatted(each.load().text()))
             .orElse("");
-  }
-
-  private static String described(ScalingTarget target) {
-    return target.identity().load().map(NamedLoad::text).orElse(target.name());
   }
 
   /** Returns what a task finds in the fleet. */

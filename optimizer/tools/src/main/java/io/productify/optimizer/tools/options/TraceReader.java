@@ -5,7 +5,6 @@ import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.traces.TraceFile;
 import io.productify.optimizer.tools.traces.TraceOptions;
 import io.productify.optimizer.tools.traces.TraceOptions.Values;
-import io.productify.optimizer.tools.traces.UnreadableTraceException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -65,9 +64,7 @@ public final class TraceReader {
    */
   TraceOptions options() {
     Integer seconds = stepSeconds;
-    Tool.require(
-        seconds == null || (seconds >= 1 && seconds <= 86_400),
-        "--step-seconds must be 1 to 86400, was " + seconds);
+    Tool.requireWithin("--step-seconds", seconds, 1, 86_400);
     return new TraceOptions(
         seconds == null ? OptionalInt.empty() : OptionalInt.of(seconds),
         columns,
@@ -110,7 +107,7 @@ public final class TraceReader {
    *
    * @param remarks takes one line on how it was read, and one for each doubt
    */
-  public Trace read(Path file, Consumer<String> remarks) throws UnreadableTraceException {
+  public Trace read(Path file, Consumer<String> remarks) {
     boolean piped = file.toString().equals(STANDARD_INPUT);
     String name = piped ? name(file) : String.valueOf(file.getFileName());
     TraceFile.Reading reading =

@@ -10,6 +10,7 @@ import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.plan.reason.LimitAdvice;
 import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.tools.options.ApplicationOptions;
 import io.productify.optimizer.tools.options.PrometheusOptions;
 import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.tools.options.TypedDuration;
@@ -76,53 +77,46 @@ public final class Calibrate extends Tool {
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     OptimizerConfig config = configuration();
     PrometheusSettings settings = checked(() -> prometheus.settings(config));
     SignalSettings signals = checked(() -> PrometheusWiring.signals(config));
-    ScalingTarget target = checked(() -> prometheus.target(task == null ? "" : task, settings));
+    Platform platform = checked(() -> ApplicationOptions.platform(config));
+    ScalingTarget target = checked(() -> prometheus.target(task, settings, () -> platform));
     TimeGrid steps = checked(() -> prometheus.steps(LatencyCapacity.STEP_SECONDS));
-    ReportOptions options = checked(() -> options(config, steps));
-    CalibrationReport report;
-    try {
-      Calibration replica =
-          PrometheusReader.ofTheFleet(
-              settings,
-              PrometheusReader.QUERIES_PER_SECOND,
-              fleet -> new FleetSurvey(fleet, options).calibration(target, utilization));
-      if (replica.days() == 0) {
-        // If there is no such load, this fails and proposes a similar one.
-        PrometheusReader.load(settings, target, steps);
-      }
-      report =
-          new CalibrationReport(
-              target.name(),
-              replica,
-              latencyMs == null
-                  ? null
-                  : withinLatency(
-                      latencyMs,
-                      PrometheusReader.latencies(settings, signals, target, steps),
-                      signals.missingHistogram(target.identity().loadOrDefault())));
-    } catch (IllegalArgumentException e) {
-      return failed(e.getMessage());
+    ReportOptions options = checked(() -> options(platform, steps));
+
+    Calibration replica =
+        PrometheusReader.ofTheFleet(
+            settings,
+            PrometheusReader.QUERIES_PER_SECOND,
+            fleet -> new FleetSurvey(fleet, options).calibration(target, utilization));
+    if (replica.days() == 0) {
+      // If there is no such load, this fails and proposes a similar one.
+      PrometheusReader.load(settings, target, steps);
     }
+    CalibrationReport report =
+        new CalibrationReport(
+            target.name(),
+            replica,
+            latencyMs == null
+                ? null
+                : withinLatency(
+                    latencyMs,
+                    PrometheusReader.latencies(settings, signals, target, steps),
+                    signals.missingHistogram(target.identity().loadOrDefault())));
+
     print(json ? Json.text(report) : report.text());
     return report.tellsNothing()
         ? failed("the history is not enough for the capacity or the startup time of a replica")
         : 0;
   }
 
-  private ReportOptions options(OptimizerConfig config, TimeGrid steps) {
-    require(
-        utilization > 0 && utilization <= 1,
-        "--utilization must be above 0 and at most 1, was " + utilization);
-    require(
-        latencyMs == null || (latencyMs > 0 && latencyMs <= 1e6),
-        "--latency-ms must be above 0 and at most 1000000, was " + latencyMs);
+  private ReportOptions options(Platform platform, TimeGrid steps) {
+    requirePositive("--utilization", utilization, 1);
+    requirePositive("--latency-ms", latencyMs, 1_000_000);
     // A report dates a step at its end.
-    return ReportOptions.of(
-        steps.part(1, steps.length() + 1), Platform.of("optimizer.platform", config.platform()));
+    return ReportOptions.of(steps.part(1, steps.length() + 1), platform);
   }
 
   private static WithinLatency withinLatency(

@@ -3,7 +3,7 @@ package io.productify.optimizer.tools.report;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.simulation.InventedFleet;
 import io.productify.optimizer.tools.Tool;
-import io.productify.optimizer.tools.options.ApplicationOptions;
+import io.productify.optimizer.tools.options.PrometheusAddress;
 import io.productify.optimizer.tools.options.PrometheusReader;
 import io.productify.optimizer.tools.output.Json;
 import io.productify.optimizer.tools.output.Progress;
@@ -50,11 +50,7 @@ public final class Report extends Tool {
   /** Each has at most one query under way. */
   private static final int MAX_WORKERS = 4;
 
-  @Option(
-      names = "--prometheus",
-      paramLabel = "URL",
-      description = "Address of Prometheus; default: the configured one.")
-  private @Nullable String url;
+  @Mixin private final PrometheusAddress prometheus = new PrometheusAddress();
 
   @Mixin private final ReportFlags flags = new ReportFlags();
 
@@ -88,36 +84,28 @@ public final class Report extends Tool {
   }
 
   @Override
-  public Integer call() {
+  protected int run() {
     OptimizerConfig config = configuration();
     ReportOptions options = checked(() -> options(config));
     if (invented != null) {
       return survey(new FleetSurvey(new InventedFleet(1, invented), options), Optional.empty());
     }
-    PrometheusSettings settings = checked(() -> ApplicationOptions.settings(config, url));
+    PrometheusSettings settings = checked(() -> prometheus.settings(config));
     String address = settings.endpoint().url();
     tell(
         "reading %s, with at most %s queries a second and %d at once"
             .formatted(address, TextTable.four(queriesPerSecond), workers()));
-    try {
-      return PrometheusReader.ofTheFleet(
-          settings,
-          queriesPerSecond,
-          fleet -> survey(new FleetSurvey(fleet, options), Optional.of(address)));
-    } catch (IllegalArgumentException e) {
-      return failed(e.getMessage());
-    }
+    return PrometheusReader.ofTheFleet(
+        settings,
+        queriesPerSecond,
+        fleet -> survey(new FleetSurvey(fleet, options), Optional.of(address)));
   }
 
   private ReportOptions options(OptimizerConfig config) {
+    requireWithin("--queries-per-second", queriesPerSecond, 0.01, 1000);
+    requireWithin("--invented", invented, 1, 1000);
     require(
-        queriesPerSecond >= 0.01 && queriesPerSecond <= 1000,
-        "--queries-per-second must be 0.01 to 1000, was " + queriesPerSecond);
-    require(
-        invented == null || (invented >= 1 && invented <= 1000),
-        "--invented must be 1 to 1000, was " + invented);
-    require(
-        invented == null || (url == null && !flags.hasPeriod()),
+        invented == null || (!prometheus.isGiven() && !flags.hasPeriod()),
         "--invented has its own history, so leave out --prometheus, --from and --to");
     ReportOptions options =
         flags.options(
@@ -140,12 +128,7 @@ public final class Report extends Tool {
   }
 
   private int survey(FleetSurvey survey, Optional<String> address) {
-    List<Supplier<ServiceReport>> services;
-    try {
-      services = survey.services();
-    } catch (IllegalArgumentException e) {
-      return failed(e.getMessage());
-    }
+    List<Supplier<ServiceReport>> services = survey.services();
     Progress progress = new Progress(command().getErr(), Progress.isSeen(), services.size());
     Runnable finish =
         () ->

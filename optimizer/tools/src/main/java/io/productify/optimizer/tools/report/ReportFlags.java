@@ -1,12 +1,14 @@
 package io.productify.optimizer.tools.report;
 
+import static io.productify.optimizer.tools.Tool.require;
+import static io.productify.optimizer.tools.Tool.requireWithin;
+
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.TimeGrid;
-import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.tools.options.ApplicationOptions;
 import io.productify.optimizer.tools.options.TypedDuration;
 import io.productify.optimizer.tools.options.TypedTime;
 import io.productify.optimizer.tools.report.survey.ReportOptions;
-import io.productify.optimizer.view.advice.Platform;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import java.time.Duration;
 import java.time.Instant;
@@ -123,7 +125,7 @@ final class ReportFlags {
         min == null ? OptionalInt.empty() : OptionalInt.of(min),
         startupSeconds == null ? OptionalInt.empty() : OptionalInt.of(startupSeconds),
         price(),
-        Platform.of("optimizer.platform", config.platform()),
+        ApplicationOptions.platform(config),
         zone);
   }
 
@@ -131,20 +133,11 @@ final class ReportFlags {
     return values == null ? List.of() : values.stream().map(String::strip).toList();
   }
 
-  private static void requireWithin(
-      String option, @Nullable Number value, Number least, Number most) {
-    Tool.require(
-        value == null
-            || (value.doubleValue() >= least.doubleValue()
-                && value.doubleValue() <= most.doubleValue()),
-        "%s must be %s to %s, was %s".formatted(option, least, most, value));
-  }
-
   private TimeGrid period(TypedTime typed) {
     Instant end = to == null ? typed.now() : typed.moment("--to", to);
     Duration length = from == null ? USUAL : Duration.between(typed.moment("--from", from), end);
-    Tool.require(!end.isAfter(typed.now()), "--to must not be in the future, was " + end);
-    Tool.require(
+    require(!end.isAfter(typed.now()), "--to must not be in the future, was " + end);
+    require(
         length.toDays() >= 3 && length.compareTo(LONGEST) <= 0,
         "--from must be 3 to %d days before the end at %s, was %s"
             .formatted(LONGEST.toDays(), end, end.minus(length)));
@@ -156,9 +149,9 @@ final class ReportFlags {
     Map<String, String> byLoad = new TreeMap<>();
     for (String match : given(matches)) {
       int sign = match.lastIndexOf('=');
-      Tool.require(sign > 0, "--match must be LOAD=WORKLOAD or LOAD=COUNT, was " + match);
+      require(sign > 0, "--match must be LOAD=WORKLOAD or LOAD=COUNT, was " + match);
       String load = match.substring(0, sign).strip();
-      Tool.require(
+      require(
           byLoad.put(load, match.substring(sign + 1).strip()) == null,
           "--match must name a load once, and repeats " + load);
     }
@@ -169,7 +162,7 @@ final class ReportFlags {
     requireWithin("--core-price", corePrice, 0, 1_000_000);
     requireWithin("--memory-price", memoryPrice, 0, 1_000_000);
     if (corePrice == null || memoryPrice == null) {
-      Tool.require(
+      require(
           corePrice == null && memoryPrice == null && currency == null,
           "to show money, give both --core-price and --memory-price; one may be 0");
       return Optional.empty();

@@ -11,7 +11,6 @@ import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.options.TraceReader;
 import io.productify.optimizer.tools.output.Json;
 import io.productify.optimizer.tools.output.Progress;
-import io.productify.optimizer.tools.traces.UnreadableTraceException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -89,19 +88,14 @@ public final class SelectOrder extends Tool {
 
   /** Compares the orders and prints the result; returns 1 if the trace cannot be used. */
   @Override
-  public Integer call() {
+  protected int run() {
     OrderGrid grid = checked(this::orders);
     Path file = Objects.requireNonNull(trace, "a required option");
-    Trace used;
-    OrderTrial trial;
-    try {
-      used = files.read(file, this::tell).last(last);
-      trial = new OrderTrial(used.requestsPerSecond(), scale(), holdout, horizons);
-    } catch (UnreadableTraceException e) {
-      return failed(e.getMessage());
-    } catch (IllegalArgumentException e) {
-      return failed(file + ": " + e.getMessage());
-    }
+    Trace used = files.read(file, this::tell).last(last);
+    OrderTrial trial =
+        named(
+            file + ": ",
+            () -> new OrderTrial(used.requestsPerSecond(), scale(), holdout, horizons));
     OrderReport report =
         new OrderReport(file.toString(), used, trial, compare(trial, grid.orders()), top);
     print(json ? Json.text(report.json()) : report.text());
@@ -120,11 +114,7 @@ public final class SelectOrder extends Tool {
     require(ascending, "--horizons must ascend from at least 1, were " + Arrays.toString(horizons));
     files.stepSeconds();
     scale();
-    try {
-      return new OrderGrid(maxP, maxD, maxQ, seasonalPeriod);
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("--" + e.getMessage(), e);
-    }
+    return named("--", () -> new OrderGrid(maxP, maxD, maxQ, seasonalPeriod));
   }
 
   private Scale scale() {

@@ -57,8 +57,7 @@ public final class TraceFile {
    *
    * @param name what messages call it
    */
-  public static Reading read(InputStream stream, String name, TraceOptions options)
-      throws UnreadableTraceException {
+  public static Reading read(InputStream stream, String name, TraceOptions options) {
     try {
       Path copy = Files.createTempFile("trace", "");
       try {
@@ -70,7 +69,7 @@ public final class TraceFile {
         Files.delete(copy);
       }
     } catch (IOException e) {
-      throw new UnreadableTraceException(name + ": cannot be read: " + e.getMessage());
+      throw new IllegalArgumentException(name + ": cannot be read: " + e.getMessage());
     }
   }
 
@@ -79,16 +78,16 @@ public final class TraceFile {
    *
    * @param stepSeconds between two points; empty for the median distance of two rows
    */
-  public Trace read(OptionalInt stepSeconds) throws UnreadableTraceException {
+  public Trace read(OptionalInt stepSeconds) {
     return read(TraceOptions.of(stepSeconds)).trace();
   }
 
   /**
    * Reads the trace.
    *
-   * @throws UnreadableTraceException if the file holds none, or can be read in several ways
+   * @throws IllegalArgumentException if the file holds none, or can be read in several ways
    */
-  public Reading read(TraceOptions options) throws UnreadableTraceException {
+  public Reading read(TraceOptions options) {
     try {
       if (Files.isDirectory(path)) {
         throw new Mistake("is a directory");
@@ -171,7 +170,7 @@ public final class TraceFile {
     return lines;
   }
 
-  private UnreadableTraceException bad(String what) {
-    return new UnreadableTraceException(name + ": " + what);
+  private IllegalArgumentException bad(String what) {
+    return new IllegalArgumentException(name + ": " + what);
   }
 }

@@ -94,7 +94,7 @@ class RealPrometheusTest {
     DemoExporter demo = new DemoExporter();
     new CommandLine(demo)
         .parseArgs("--port", "" + EXPORTER_PORT, "--app", "demo", "--app", ODD, "--replicas", "2");
-    return demo.listen();
+    return demo.start();
   }
 
   private static void hold(String app, String parameters) throws IOException, InterruptedException {

@@ -35,7 +35,7 @@ class PrometheusReaderTest {
       };
 
   private static Trace load(HistorySource source, TimeGrid steps) {
-    return PrometheusReader.load(source, SHOP, steps);
+    return PrometheusReader.load(source, SHOP, steps, () -> "");
   }
 
   @Test

@@ -38,7 +38,7 @@ class ExportsTest {
 
   private static final TraceOptions NONE = TraceOptions.of(OptionalInt.empty());
 
-  private static Reading read(String text, TraceOptions options) throws UnreadableTraceException {
+  private static Reading read(String text, TraceOptions options) {
     byte[] bytes = text.replace('~', '\n').getBytes(StandardCharsets.UTF_8);
     return TraceFile.read(new ByteArrayInputStream(bytes), "export", options);
   }
@@ -75,7 +75,7 @@ class ExportsTest {
         assertThat(read.trace().grid()).as(text).isEqualTo(trace.grid());
         assertThat(read.trace().requestsPerSecond()).as(text).containsExactly(rates);
         assertThat(read.warnings()).as(text).isEmpty();
-      } catch (UnreadableTraceException e) {
+      } catch (IllegalArgumentException e) {
         throw new AssertionError("seed %d: %s%n%s".formatted(seed, e.getMessage(), text), e);
       }
     }
@@ -109,7 +109,7 @@ class ExportsTest {
         "{\"metric\":{\"i\":\"a\"},\"values\":[4,10,5],\"timestamps\":[1767225600000,1767225660000,1767225720000]}~{\"metric\":{\"i\":\"b\"},\"values\":[6,20,15],\"timestamps\":[1767225600000,1767225660000,1767225720000]}",
         "{i=\"a\"} =>~4 @[1767225600]~10 @[1767225660]~5 @[1767225720]~{i=\"b\"} =>~6 @[1767225600]~20 @[1767225660]~15 @[1767225720]"
       })
-  void theSameLoadIsTheSameTrace(String text) throws UnreadableTraceException {
+  void theSameLoadIsTheSameTrace(String text) {
     Reading read = read(text, NONE);
     assertThat(read.trace().grid()).isEqualTo(new TimeGrid(START, 60, 3));
     assertThat(read.trace().requestsPerSecond()).containsExactly(10, 30, 20);
@@ -117,7 +117,7 @@ class ExportsTest {
   }
 
   @Test
-  void oneLineSaysWhatWasTakenAndAColumnCanBeChosen() throws UnreadableTraceException {
+  void oneLineSaysWhatWasTakenAndAColumnCanBeChosen() {
     String text = "Time,200,500~2026-01-01 00:00,90,3~2026-01-01 00:01,,3~2026-01-01 00:02,80,2";
     assertThat(read(text, NONE).summary())
         .isEqualTo(
@@ -133,7 +133,7 @@ class ExportsTest {
   }
 
   @Test
-  void seriesThatTakeTurnsAreAddedIfTheyHaveNamesAndDoubtedIfNot() throws UnreadableTraceException {
+  void seriesThatTakeTurnsAreAddedIfTheyHaveNamesAndDoubtedIfNot() {
     IntFunction<String> row = i -> (START + 60L * (i / 2) + 7L * (i % 2)) + "," + (50 - i / 2);
     Reading named = read("time,value,instance~" + rows(40, i -> row.apply(i) + ",i" + i % 2), NONE);
     assertThat(named.trace().requestsPerSecond()).startsWith(100, 98).hasSize(20);
@@ -145,7 +145,7 @@ class ExportsTest {
   }
 
   @Test
-  void aCounterIsDoubtedAndCanBeReadAsOne() throws UnreadableTraceException {
+  void aCounterIsDoubtedAndCanBeReadAsOne() {
     String text = "time,value~" + rows(40, i -> (START + 60L * i) + "," + 600 * (i % 35));
     assertThat(read(text, NONE).warnings())
         .singleElement()
@@ -157,7 +157,7 @@ class ExportsTest {
   }
 
   @Test
-  void theOtherNumbersDecideBetweenThousandsAndDecimals() throws UnreadableTraceException {
+  void theOtherNumbersDecideBetweenThousandsAndDecimals() {
     Reading thousands = read("0,1.005~60,998", NONE);
     assertThat(thousands.trace().requestsPerSecond()).containsExactly(1005, 998);
     assertThat(thousands.warnings())
@@ -171,7 +171,7 @@ class ExportsTest {
   }
 
   @Test
-  void theOtherDatesDecideBetweenDayAndMonth() throws UnreadableTraceException {
+  void theOtherDatesDecideBetweenDayAndMonth() {
     for (String next : List.of("02/02/2026", "01/03/2026")) {
       Trace trace = read("01/02/2026 23:00,1~" + next + " 00:00,2", NONE).trace();
       assertThat(trace.grid().stepSeconds()).isEqualTo(3600);
@@ -183,7 +183,7 @@ class ExportsTest {
   }
 
   @Test
-  void theHourThatComesTwiceInAutumnNeedsTheZone() throws UnreadableTraceException {
+  void theHourThatComesTwiceInAutumnNeedsTheZone() {
     String text =
         "2026-10-25 02:00,1~2026-10-25 02:30,2~2026-10-25 02:00,3~2026-10-25 02:30,4~2026-10-25 03:00,5";
     assertThatThrownBy(() -> read(text, NONE)).hasMessageContainingAll("line 3", "--zone");
@@ -192,7 +192,7 @@ class ExportsTest {
   }
 
   @Test
-  void totalsAndRepeatedRowsAreLeftOutWithAWord() throws UnreadableTraceException {
+  void totalsAndRepeatedRowsAreLeftOutWithAWord() {
     Reading read = read("time,value~0,1~60,2~60,2~120,3~Total,8", NONE);
     assertThat(read.trace().requestsPerSecond()).containsExactly(1, 2, 3);
     assertThat(read.warnings())
@@ -218,7 +218,7 @@ class ExportsTest {
   }
 
   @Test
-  void aCopiedRowMakesNoSeriesOfAColumnOfMarks() throws UnreadableTraceException {
+  void aCopiedRowMakesNoSeriesOfAColumnOfMarks() {
     IntFunction<String> row =
         i -> "%d,%d,%d".formatted(START + 60L * i, 100 + i % 7, i % 13 == 3 ? 1 : 0);
 
@@ -230,8 +230,7 @@ class ExportsTest {
 
   @ParameterizedTest
   @CsvSource({"false, false", "false, true", "true, false"})
-  void localTimesThatAreMarkedAsUtcAreReadWithTheirZone(boolean epoch, boolean descending)
-      throws UnreadableTraceException {
+  void localTimesThatAreMarkedAsUtcAreReadWithTheirZone(boolean epoch, boolean descending) {
     ZoneId berlin = ZoneId.of("Europe/Berlin");
     Instant start = Instant.parse("2026-10-24T22:00:00Z");
     String text =
@@ -265,7 +264,7 @@ class ExportsTest {
   }
 
   @Test
-  void aZoneMovesNoTrueUtcAndIsNotIgnoredInSilence() throws UnreadableTraceException {
+  void aZoneMovesNoTrueUtcAndIsNotIgnoredInSilence() {
     Reading reading =
         read(
             "time,value~" + rows(9, i -> Instant.ofEpochSecond(START + 60L * i) + "," + (9 - i)),

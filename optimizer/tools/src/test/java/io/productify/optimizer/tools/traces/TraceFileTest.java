@@ -20,7 +20,7 @@ class TraceFileTest {
 
   @TempDir private Path directory;
 
-  private Trace read(String text, OptionalInt step) throws IOException, UnreadableTraceException {
+  private Trace read(String text, OptionalInt step) throws IOException {
     return new TraceFile(file(text)).read(step);
   }
 
@@ -29,7 +29,7 @@ class TraceFileTest {
   }
 
   @Test
-  void rowsGoToTheNearestPointAndTheRestIsMissing() throws IOException, UnreadableTraceException {
+  void rowsGoToTheNearestPointAndTheRestIsMissing() throws IOException {
     Trace trace = read(HEADER + "100,1\n161,2\n219,\n280,4\n399,5.5\n", OptionalInt.empty());
     assertThat(trace.grid().startEpochSecond()).isEqualTo(100);
     assertThat(trace.grid().stepSeconds()).as("median of 58, 61, 61, 119").isEqualTo(61);
@@ -38,15 +38,14 @@ class TraceFileTest {
   }
 
   @Test
-  void aLongerStepIsTheMeanOfItsRows() throws IOException, UnreadableTraceException {
+  void aLongerStepIsTheMeanOfItsRows() throws IOException {
     Trace trace = read(HEADER + "0,1\n60,2\n120,4\n180,6\n240,8\n", OptionalInt.of(120));
     // Half a step is rounded up: 60 to the point at 120, 180 to that at 240.
     assertThat(trace.requestsPerSecond()).containsExactly(1, 3, 7);
   }
 
   @Test
-  void fractionsByteOrderMarkSpacesAndCarriageReturnsAreRead()
-      throws IOException, UnreadableTraceException {
+  void fractionsByteOrderMarkSpacesAndCarriageReturnsAreRead() throws IOException {
     Trace trace =
         read(
             "\uFEFFtimestamp_seconds, value\r\n0.25, 1e2\r\n0.75,\r\n 2.2 ,NaN\r\n3.3,0\r\n",
@@ -55,7 +54,7 @@ class TraceFileTest {
   }
 
   @Test
-  void theLastPointsKeepTheirTimes() throws IOException, UnreadableTraceException {
+  void theLastPointsKeepTheirTimes() throws IOException {
     Trace trace = read(HEADER + "0,1\n60,2\n120,3\n", OptionalInt.empty());
     assertThat(trace.last(2).grid().startEpochSecond()).isEqualTo(60);
     assertThat(trace.last(2).requestsPerSecond()).containsExactly(2, 3);
@@ -97,7 +96,7 @@ class TraceFileTest {
   void aBadFileIsRefusedWithItsRow(String lines, String message) throws IOException {
     Path file = file(lines.replace("H", HEADER.trim()).replace(';', '\n'));
     assertThatThrownBy(() -> new TraceFile(file).read(OptionalInt.empty()))
-        .isInstanceOf(UnreadableTraceException.class)
+        .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(file + ": " + message);
   }
 
@@ -124,7 +123,7 @@ class TraceFileTest {
     Path binary = directory.resolve("binary");
     Files.write(binary, new byte[100_000]);
     assertThatThrownBy(() -> new TraceFile(binary).read(OptionalInt.empty()))
-        .isInstanceOf(UnreadableTraceException.class)
+        .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(binary + ": ")
         .hasMessageNotContaining("\n");
     Path latin = directory.resolve("latin");
