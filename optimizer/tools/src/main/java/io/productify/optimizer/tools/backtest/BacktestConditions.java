@@ -3,7 +3,6 @@ package io.productify.optimizer.tools.backtest;
 import static io.productify.optimizer.tools.Tool.require;
 
 import io.productify.optimizer.learn.cpu.Ceiling;
-import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.Engine.Need;
 import io.productify.optimizer.plan.engine.EngineRegistry;
@@ -18,16 +17,13 @@ import io.productify.optimizer.tools.replay.QueueReplay;
 import io.productify.optimizer.tools.replay.Replay;
 import io.productify.optimizer.tools.replay.Service;
 import io.productify.optimizer.view.baseline.NamedSettings;
-import java.nio.file.Path;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
@@ -76,14 +72,6 @@ final class BacktestConditions {
       paramLabel = "KEY=VALUE",
       description = "Planning parameter of all engines; prices apply to the report too.")
   private Map<String, String> parameters = Map.of();
-
-  @Option(
-      names = "--config",
-      paramLabel = "FILE",
-      description =
-          "File with lines of key=value, as in --set, or name.key=value for one engine or baseline."
-              + " Options on the command line take precedence.")
-  private @Nullable Path config;
 
   @Option(names = "--min", paramLabel = "N", description = "Lowest count.")
   private int min = 1;
@@ -163,9 +151,6 @@ final class BacktestConditions {
 
   private final Supplier<List<Engine>> engineList;
 
-  /** Settings of the file by name and key; those of all engines have an empty name. */
-  private Map<String, Map<String, String>> file = Map.of();
-
   BacktestConditions(Supplier<List<Engine>> engineList) {
     this.engineList = engineList;
   }
@@ -176,19 +161,16 @@ final class BacktestConditions {
    * @throws IllegalArgumentException if an option is wrong; the message names it
    */
   List<Contender> contenders() {
-    if (config != null) {
-      file = SettingsFile.read(config);
-      checkFile(config);
-    }
+
     List<Contender> contenders = new ArrayList<>();
     for (String engine : engines) {
       for (String option : atEachServiceLevel(engine)) {
-        contenders.add(engine(withFile(option, parameters.keySet())));
+        contenders.add(engine(NamedSettings.parse(option)));
       }
     }
     for (String baseline : baselines) {
       if (!baseline.strip().equals("none")) {
-        contenders.add(Contender.baseline(withFile(baseline, Set.of())));
+        contenders.add(Contender.baseline(NamedSettings.parse(baseline)));
       }
     }
     require(
@@ -202,12 +184,10 @@ final class BacktestConditions {
         "--cpu-at-capacity must be above 0 and at most %.0f %%, was %s"
             .formatted(MAX_CPU_PERCENT, cpuPercentAtCapacity));
     require(
-        Stream.of(engines, parameters, file)
-            .noneMatch(set -> set.toString().contains(Parameter.MAX_WAIT.key())),
+        !isSet(Parameter.MAX_WAIT),
         "a queue is played with --max-wait, not with the setting max_wait");
     require(
-        Stream.of(engines, parameters, file)
-            .noneMatch(set -> set.toString().contains(Parameter.MAX_CPU_UTILIZATION.key())),
+        !isSet(Parameter.MAX_CPU_UTILIZATION),
         "max_cpu_utilization needs --cpu-request, and is given with --set");
     // The records of the setup check the other options.
     Service checked = setup(60, Long.MAX_VALUE).service();
@@ -215,12 +195,15 @@ final class BacktestConditions {
         !checked.isCounted() || !carried,
         "--carried needs ideal replicas whose capacity is configured, without releases and failures");
     require(
-        !checked.learned()
-            || !serviceLevels.isEmpty()
-            || Stream.of(engines, parameters, file)
-                .anyMatch(set -> set.toString().contains(Parameter.SERVICE_LEVEL.key())),
+        !checked.learned() || !serviceLevels.isEmpty() || isSet(Parameter.SERVICE_LEVEL),
         "--learn-capacity needs an SLO to learn for: add --service-level 99.9");
     return contenders;
+  }
+
+  /** Tells whether all engines have a setting, or one of them. */
+  private boolean isSet(Parameter setting) {
+    return parameters.containsKey(setting.key())
+        || engines.stream().anyMatch(engine -> engine.contains(setting.key()));
   }
 
   /**
@@ -232,7 +215,7 @@ final class BacktestConditions {
         new PlanningParameters(EngineSettings.parameters(parameters), Map.of());
     parameters = new TreeMap<>(parameters);
     parameters.remove(Parameter.MAX_CPU_UTILIZATION.key());
-    if (serviceLevels.isEmpty() && config == null) {
+    if (serviceLevels.isEmpty()) {
       serviceLevels = List.of(Double.toString(typed.forCpu().serviceLevel()));
     }
     return typed.maxCpuShare().orElse(Ceiling.DEFAULT_SHARE);
@@ -259,39 +242,6 @@ final class BacktestConditions {
         : serviceLevels.stream()
             .map(level -> "%s:%s=%s".formatted(engine.strip(), key, level.strip()))
             .toList();
-  }
-
-  /** Checks the whole file, also settings of engines that do not take part. */
-  private void checkFile(Path path) {
-    try {
-      EngineSettings.parameters(file.getOrDefault("", Map.of()));
-      for (String name : file.keySet()) {
-        if (Contender.isBaseline(name)) {
-          Contender.baseline(withFile(name, Set.of()));
-        } else if (!name.isEmpty()) {
-          require(
-              registry().names().contains(name),
-              "there is no engine or baseline %s, there are %s, %s"
-                  .formatted(name, String.join(", ", registry().names()), Contender.BASELINES));
-          engine(withFile(name, Set.of()));
-        }
-      }
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(path + ": " + e.getMessage(), e);
-    }
-  }
-
-  /**
-   * Adds the settings of the file to those of an option, which take precedence.
-   *
-   * @param onCommandLine keys that the command line sets for all engines
-   */
-  private NamedSettings withFile(String option, Set<String> onCommandLine) {
-    NamedSettings typed = NamedSettings.parse(option);
-    Map<String, String> settings = new TreeMap<>(file.getOrDefault(typed.name(), Map.of()));
-    settings.keySet().removeAll(onCommandLine);
-    settings.putAll(typed.values());
-    return new NamedSettings(typed.text(), typed.name(), settings);
   }
 
   private Contender engine(NamedSettings settings) {
@@ -337,21 +287,17 @@ final class BacktestConditions {
     long plannedSteps = (startup + stepSeconds - 1L) / stepSeconds;
     Map<Parameter, Object> configured = Replay.Setup.rampFor(stepSeconds);
     configured.put(Parameter.STARTUP_DELAY, (int) Math.min(plannedSteps, LONGEST_STARTUP_STEPS));
-    configured.putAll(EngineSettings.parameters(file.getOrDefault("", Map.of())));
+
     configured.putAll(EngineSettings.parameters(parameters));
     return new Replay.Setup(
         evaluationSeconds == null ? stepSeconds : evaluationSeconds,
-        new PlanningParameters(configured, Map.of()).prices(),
         startup,
         new Limits(min, max),
         carried,
         registry(),
         configured,
         cpuPercentAtCapacity,
-        service.service(
-            playedSeconds,
-            new PlanningParameters(configured, Map.of())
-                .latency().stream().mapToDouble(LatencyObjective::seconds).findAny()),
+        service.service(playedSeconds, new PlanningParameters(configured, Map.of()).latency()),
         new Replay.Model(replicaCost, windowPoints, surgeGuard, ZoneOffset.UTC));
   }
 }

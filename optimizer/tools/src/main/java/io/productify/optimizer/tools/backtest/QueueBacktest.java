@@ -15,7 +15,6 @@ record QueueBacktest(List<QueueReplay.Result> queues) {
       List.of(
           "--engine",
           "--baseline",
-          "--config",
           "--evaluation-interval",
           "--startup-steps",
           "--plan-interval",

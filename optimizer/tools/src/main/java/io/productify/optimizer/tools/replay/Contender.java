@@ -10,7 +10,6 @@ import io.productify.optimizer.view.baseline.TargetValue;
 import io.productify.optimizer.view.baseline.Threshold;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -52,10 +51,6 @@ public record Contender(
         false,
         settings.cooldown("cooldown_on_scale_up", cooldown),
         replay -> replay.engine(options));
-  }
-
-  public static boolean isBaseline(String name) {
-    return Set.of(BASELINES.split(", ", -1)).contains(name);
   }
 
   /**

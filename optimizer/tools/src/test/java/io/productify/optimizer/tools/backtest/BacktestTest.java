@@ -419,7 +419,6 @@ class BacktestTest {
         "--evaluation-interval 0 | the evaluation interval must be at least 1 s, was 0",
         "--plan-interval 0 | --plan-interval must be 1 to 3600 s, was 0",
         "--trace prometheus | --app must not be empty",
-        "--config no.properties | no.properties: there is no such file",
       })
   void aMistakeInTheOptionsIsToldInOneLine(String options, String message) {
     Outcome outcome = backtest(options);
@@ -451,31 +450,14 @@ class BacktestTest {
     assertThat(outcome.problems()).endsWith("no.csv: there is no such file\n");
   }
 
-  private Path settings(String text) throws IOException {
-    return Files.writeString(directory.resolve("settings.properties"), text);
-  }
-
   @Test
-  void aFileOfSettingsIsTheSameAsTheOptions() throws IOException {
-    Path file =
-        settings(
-            """
-            # a strict service
-            sla_soft = 100
-            sla_hard: 1000
-            exact.risk = band
-            exact.cooldown = 120
-            target-value.target = 0.6
-            hpa.stabilization = 60
-            """);
+  void aFileOfOptionsIsTheSameAsTheOptions() throws IOException {
+    String strict = "--set sla_soft=100 --engine exact:risk=band --baseline hpa:stabilization=60";
+    Path file = Files.writeString(directory.resolve("options"), "# a strict service\n" + strict);
     String options = "--most-steps 40 --capacity 10 ";
-    JsonNode fromFile = unnamed(options + "--config " + file);
-    JsonNode typed =
-        unnamed(
-            options
-                + "--set sla_soft=100 --set sla_hard=1000 --engine exact:risk=band:cooldown=120"
-                + " --baseline target-value:target=0.6,hpa:stabilization=60");
-    assertThat(fromFile).isEqualTo(typed).isNotEqualTo(unnamed(options));
+    assertThat(unnamed(options + "@" + file))
+        .isEqualTo(unnamed(options + strict))
+        .isNotEqualTo(unnamed(options));
   }
 
   /** Without what differs from run to run, and names, which repeat what was typed. */
@@ -490,58 +472,5 @@ class BacktestTest {
         .get("autoscalers")
         .forEach(autoscaler -> ((ObjectNode) autoscaler).remove("name"));
     return report;
-  }
-
-  /** Of the file and the command line, and of what is said of all and of one, in every pair. */
-  @ParameterizedTest(name = "{0} with {1}")
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "sla_soft=90 | --set sla_soft=40 --engine exact | --set sla_soft=40 --engine exact",
-        "risk=mean | --engine exact:risk=band | --engine exact:risk=band",
-        "exact.risk=mean | --engine exact:risk=band | --engine exact:risk=band",
-        "exact.risk=mean | --set risk=band --engine exact | --set risk=band --engine exact",
-        "risk=band exact.risk=mean | --engine exact | --set risk=band --engine exact:risk=mean",
-        "hpa.target=0.5 | --engine exact --baseline hpa:target=0.9 | --engine exact --baseline hpa:target=0.9",
-      })
-  @Tag("slow")
-  void theCommandLineWinsOverTheFileAndOneNameOverAll(String lines, String beside, String same)
-      throws IOException {
-    Path file = settings(lines.replace(' ', '\n'));
-    String options = "--most-steps 40 --capacity 10 ";
-    assertThat(unnamed(options + beside + " --config " + file)).isEqualTo(unnamed(options + same));
-  }
-
-  @ParameterizedTest(name = "{0}")
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "speed=1 | there is no planning parameter speed, there are service_level",
-        "exact.speed=1 | there is no planning parameter speed, there are service_level",
-        "hpa.cooldown=1 | there is no setting cooldown, there are [stabilization, target",
-        "keda.target=1 | there is no engine or baseline keda, there are exact, hold, ",
-        "sla_soft=-1 | sla_soft must be a number from 0",
-        "sla_soft= | sla_soft has no value",
-        "sla_soft | sla_soft has no value",
-        "hpa.target=0 | target must be a number above 0",
-        "sla_soft=1 sla_soft=2 | sla_soft is set twice",
-      })
-  void aMistakeInTheFileNamesTheFileAndTheKey(String lines, String message) throws IOException {
-    Path file = settings(lines.replace(' ', '\n'));
-    Outcome outcome = backtest("--config " + file);
-    assertThat(outcome.code()).isEqualTo(2);
-    assertThat(outcome.out()).isEmpty();
-    assertThat(outcome.problems().lines())
-        .singleElement()
-        .asString()
-        .startsWith("optimizer backtest: " + file + ": ")
-        .contains(message);
-  }
-
-  @Test
-  void aFileOfSettingsMayHaveAByteOrderMark() throws IOException {
-    Path file = settings("\uFEFFsla_soft=100\r\n");
-    assertThat(unnamed(QUICK + " --config " + file))
-        .isEqualTo(unnamed(QUICK + " --set sla_soft=100"));
   }
 }
