@@ -4,23 +4,17 @@ import io.productify.optimizer.adapters.recorded.RecordedLoad;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.pipeline.Committer;
-import io.productify.optimizer.plan.engine.EngineRegistry;
-import io.productify.optimizer.plan.engine.exact.ExactEngine;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.Parameter;
-import io.productify.optimizer.plan.request.PlanRequest;
-import io.productify.optimizer.plan.request.PlanningParameters;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.simulation.service.RateService;
 import io.productify.optimizer.simulation.service.ReplicaKind;
 import io.productify.optimizer.simulation.service.Trace;
-import io.productify.optimizer.tools.replay.Contender;
 import io.productify.optimizer.tools.replay.Replay;
 import io.productify.optimizer.tools.replay.Service;
 import io.productify.optimizer.view.baseline.Comparison;
-import io.productify.optimizer.view.baseline.NamedSettings;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -177,21 +171,11 @@ final class Day {
     Replay.Setup setup =
         new Replay.Setup(
             STEP_SECONDS,
-            new PlanningParameters(policy, Map.of()).prices(),
             STEP_SECONDS,
             LIMITS,
-            false,
-            new EngineRegistry(List.of(new ExactEngine()), EngineRegistry.Roles.only("exact")),
             policy,
-            100,
             shop,
             new Replay.Model(1, STEPS / 6, true, zone));
-    return Replay.observed(
-        played,
-        setup,
-        Contender.engine(
-            NamedSettings.parse("exact"),
-            new PlanRequest.Options(STEP_SECONDS, Optional.empty(), Map.of())),
-        committer);
+    return Replay.observed(played, setup, committer);
   }
 }

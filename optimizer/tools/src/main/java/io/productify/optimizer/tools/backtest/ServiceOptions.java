@@ -3,16 +3,18 @@ package io.productify.optimizer.tools.backtest;
 import static io.productify.optimizer.tools.Tool.require;
 
 import io.productify.control.Durations;
+import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ReplicaKind;
 import io.productify.optimizer.tools.replay.Service;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Option;
@@ -63,29 +65,26 @@ final class ServiceOptions {
    * @param seconds length of the replay
    * @throws IllegalArgumentException if an option is wrong; the message names it
    */
-  Service service(long seconds, OptionalDouble latencySeconds) {
-    Service service =
-        new Service(
-            Arrays.stream(ReplicaKind.values())
-                .filter(each -> each.label().equalsIgnoreCase(kind.strip()))
-                .findFirst()
-                .orElseThrow(() ->
-                    new IllegalArgumentException(
-                        "--replica must be ideal, pool, single or shedding, was " + kind)),
-            OptionalDouble.empty(),
-            Stream.concat(
-                    releases.stream().map(text -> release(parts("--release", text, 2), seconds)),
-                    failures.stream()
-                        .map(text -> failure(parts("--dependency-failure", text, 3), seconds)))
-                .toList(),
-            guess != null,
-            guess == null || guess.isEmpty()
-                ? OptionalDouble.empty()
-                : OptionalDouble.of(share("--learn-capacity", guess, 100)));
-    return service.isCounted()
-        ? new Service(
-            service.kind(), latencySeconds, service.events(), service.learned(), service.guess())
-        : service;
+  Service service(long seconds, Optional<LatencyObjective> latency) {
+    ReplicaKind replicas =
+        Arrays.stream(ReplicaKind.values())
+            .filter(each -> each.label().equalsIgnoreCase(kind.strip()))
+            .findFirst()
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "--replica must be ideal, pool, single or shedding, was " + kind));
+    List<Event> events = new ArrayList<>();
+    releases.forEach(text -> events.add(release(parts("--release", text, 2), seconds)));
+    failures.forEach(text -> events.add(failure(parts("--dependency-failure", text, 3), seconds)));
+    return new Service(
+        replicas,
+        latency.stream().mapToDouble(LatencyObjective::seconds).findAny(),
+        events,
+        guess != null,
+        guess == null || guess.isEmpty()
+            ? OptionalDouble.empty()
+            : OptionalDouble.of(share("--learn-capacity", guess, 100)),
+        false);
   }
 
   private static List<String> parts(String option, String text, int most) {

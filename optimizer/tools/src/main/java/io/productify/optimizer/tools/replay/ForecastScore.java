@@ -2,11 +2,10 @@ package io.productify.optimizer.tools.replay;
 
 import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.simulation.service.PlayedTrace;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Accuracy of the forecasts that plans were made from, at 1, 4 and 20 steps and at the plan's
@@ -16,8 +15,6 @@ public final class ForecastScore {
 
   /** The farthest horizon that is always compared, steps. */
   static final int FARTHEST = 20;
-
-  private static final int[] HORIZONS = {1, 4, FARTHEST};
 
   private final PlayedTrace played;
   private final TreeMap<Integer, Sums> sums = new TreeMap<>();
@@ -71,6 +68,16 @@ public final class ForecastScore {
       aboveZero += actual > 0 ? 1 : 0;
       coveredAboveZero += actual > 0 ? under : 0;
     }
+
+    AtHorizon at(int stepsAhead, double scale) {
+      return new AtHorizon(
+          stepsAhead,
+          forecasts,
+          absoluteError / forecasts / scale,
+          error / load,
+          (double) covered / forecasts,
+          (double) coveredAboveZero / aboveZero);
+    }
   }
 
   /**
@@ -82,20 +89,11 @@ public final class ForecastScore {
    */
   void add(long madeEpochSecond, int planned, Forecast forecast) {
     // The optimizer dates a step at a multiple of its length.
-    int step =
-        played
-            .grid()
-            .nearestIndex(
-                madeEpochSecond
-                    + Math.floorMod(played.grid().startEpochSecond(), played.stepSeconds()));
+    long offset = Math.floorMod(played.grid().startEpochSecond(), played.stepSeconds());
+    int step = played.grid().nearestIndex(madeEpochSecond + offset);
     median[step - played.first()] = forecast.median(0);
     upper[step - played.first()] = forecast.upper()[0];
-    TreeSet<Integer> horizons = new TreeSet<>();
-    for (int horizon : HORIZONS) {
-      horizons.add(horizon);
-    }
-    horizons.add(planned);
-    for (int horizon : horizons) {
+    for (int horizon : IntStream.of(1, 4, FARTHEST, planned).distinct().toArray()) {
       int met = step + horizon - 1;
       if (met < played.end() && !Double.isNaN(played.rate(met))) {
         sums.computeIfAbsent(horizon, absent -> new Sums())
@@ -107,17 +105,7 @@ public final class ForecastScore {
   /** Returns the accuracy by horizon, ascending. */
   public List<AtHorizon> horizons() {
     double scale = played.persistenceError();
-    List<AtHorizon> horizons = new ArrayList<>();
-    sums.forEach((steps, at) ->
-        horizons.add(
-            new AtHorizon(
-                steps,
-                at.forecasts,
-                at.absoluteError / at.forecasts / scale,
-                at.error / at.load,
-                (double) at.covered / at.forecasts,
-                (double) at.coveredAboveZero / at.aboveZero)));
-    return horizons;
+    return sums.entrySet().stream().map(each -> each.getValue().at(each.getKey(), scale)).toList();
   }
 
   /**

@@ -16,7 +16,7 @@ public final class Ledger {
   private final Prices prices;
   private final boolean carried;
   private final boolean counted;
-  private double replicaCost = Replay.Model.DEFAULT.replicaCost();
+  private final double replicaCost;
   private final int[] replicas;
   private final double[] deficit;
 
@@ -37,24 +37,12 @@ public final class Ledger {
   private int lastDirection;
   private long lastChangeSecond;
 
-  /**
-   * @param prices prices of shortfall, changes and waiting work; the discount is not used
-   * @param carried whether unserved work waits for the next step instead of being lost
-   */
-  Ledger(PlayedTrace played, Prices prices, boolean carried) {
-    this(played, prices, carried, false);
-  }
-
   Ledger(PlayedTrace played, Replay.Setup setup) {
-    this(played, setup.prices(), setup.carried(), setup.service().isCounted());
-    this.replicaCost = setup.model().replicaCost();
-  }
-
-  private Ledger(PlayedTrace played, Prices prices, boolean carried, boolean counted) {
-    this.counted = counted;
     this.played = played;
-    this.prices = prices;
-    this.carried = carried;
+    this.prices = setup.prices();
+    this.carried = setup.carried();
+    this.counted = setup.service().isCounted();
+    this.replicaCost = setup.model().replicaCost();
     this.replicas = new int[played.steps()];
     this.deficit = new double[played.steps()];
   }
@@ -129,16 +117,6 @@ public final class Ledger {
 
   public double replicaHours() {
     return replicaSteps * played.stepSeconds() / 3600;
-  }
-
-  /** Returns the recorded load. */
-  double demand() {
-    return demand;
-  }
-
-  /** Returns the served load. */
-  double served() {
-    return served;
   }
 
   /** Returns the share of the load that was not served, 0 to 1. */

@@ -18,7 +18,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -71,19 +70,7 @@ public record QueueReplay(
       double serviceLevel,
       double capacity,
       Row optimizer,
-      List<Row> rules) {
-
-    /**
-     * Returns the optimizer's replica-hours over those of the cheapest rule that keeps the promise;
-     * empty without one.
-     */
-    public OptionalDouble relativeCost() {
-      return rules.stream()
-          .filter(Row::kept)
-          .mapToDouble(rule -> optimizer.replicaHours() / rule.replicaHours())
-          .max();
-    }
-  }
+      List<Row> rules) {}
 
   public Result run() {
     Run run = scenario(Duration.ofDays(14)).start();

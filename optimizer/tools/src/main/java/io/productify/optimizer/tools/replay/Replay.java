@@ -1,16 +1,18 @@
 package io.productify.optimizer.tools.replay;
 
+import static io.productify.optimizer.tools.Tool.require;
+
 import io.productify.optimizer.forecast.Forecaster;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.plan.engine.EngineRegistry;
 import io.productify.optimizer.plan.engine.Prices;
+import io.productify.optimizer.plan.engine.exact.ExactEngine;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningParameters;
 import io.productify.optimizer.simulation.Installation;
-import io.productify.optimizer.simulation.SimulatedPlugin;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.simulation.service.ReplicaKind;
 import io.productify.optimizer.state.StateStore;
@@ -21,12 +23,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -46,10 +47,9 @@ public final class Replay {
 
   private final LongSupplier nanoTime;
   private final ForecastScore score;
-  private final Hooks hooks;
+
   private final List<ContenderRun> agents;
   private Optional<SharedForecasts> forecasts = Optional.empty();
-  private OptionalInt cacheSeconds = OptionalInt.empty();
 
   /**
    * Settings that a replay seldom changes.
@@ -74,14 +74,10 @@ public final class Replay {
     }
 
     public Model {
-      if (!(replicaCost >= 0) || Double.isInfinite(replicaCost)) {
-        throw new IllegalArgumentException(
-            "the cost of a replica must be at least 0 and finite, was " + replicaCost);
-      }
-      if (windowPoints < 1) {
-        throw new IllegalArgumentException(
-            "the window must have at least 1 point, had " + windowPoints);
-      }
+      require(
+          replicaCost >= 0 && Double.isFinite(replicaCost),
+          "the cost of a replica must be at least 0 and finite, was " + replicaCost);
+      require(windowPoints >= 1, "the window must have at least 1 point, had " + windowPoints);
     }
   }
 
@@ -90,7 +86,6 @@ public final class Replay {
    *
    * @param evaluationSeconds interval at which the agent evaluates the policy, at least 1; it must
    *     divide a step or be a multiple of it
-   * @param prices prices of shortfall, changes and waiting work
    * @param startupSeconds delay from starting a replica until it serves, at least 0
    * @param limits lowest and highest count
    * @param carried whether unserved work waits for the next step instead of being lost
@@ -103,7 +98,6 @@ public final class Replay {
    */
   public record Setup(
       int evaluationSeconds,
-      Prices prices,
       int startupSeconds,
       Limits limits,
       boolean carried,
@@ -113,38 +107,36 @@ public final class Replay {
       Service service,
       Model model) {
 
-    /** Creates the conditions for ideal replicas. */
+    /** Creates the conditions for the engine {@code exact} alone, evaluated once in each step. */
     public Setup(
-        int evaluationSeconds,
-        Prices prices,
+        int stepSeconds,
         int startupSeconds,
         Limits limits,
-        boolean carried,
-        EngineRegistry engines,
-        Map<Parameter, Object> parameters,
-        double cpuPercentAtCapacity) {
+        Map<Parameter, Object> policy,
+        Service service,
+        Model model) {
       this(
-          evaluationSeconds,
-          prices,
+          stepSeconds,
           startupSeconds,
           limits,
-          carried,
-          engines,
-          parameters,
-          cpuPercentAtCapacity,
-          Service.IDEAL,
-          Model.DEFAULT);
+          false,
+          new EngineRegistry(List.of(new ExactEngine()), EngineRegistry.Roles.only("exact")),
+          policy,
+          100,
+          service,
+          model);
     }
 
     public Setup {
-      if (evaluationSeconds < 1) {
-        throw new IllegalArgumentException(
-            "the evaluation interval must be at least 1 s, was " + evaluationSeconds);
-      }
-      if (startupSeconds < 0) {
-        throw new IllegalArgumentException(
-            "the startup delay must be at least 0 s, was " + startupSeconds);
-      }
+      require(
+          evaluationSeconds >= 1,
+          "the evaluation interval must be at least 1 s, was " + evaluationSeconds);
+      require(startupSeconds >= 0, "the startup delay must be at least 0 s, was " + startupSeconds);
+    }
+
+    /** Returns the prices of shortfall, changes and waiting work. */
+    Prices prices() {
+      return new PlanningParameters(parameters, Map.of()).prices();
     }
 
     /** Returns the default ramp for a longer step than the service's, which allows more. */
@@ -177,55 +169,51 @@ public final class Replay {
     /** Returns the resolution of the simulation, seconds: the shorter of step and interval. */
     int tickSeconds(int stepSeconds) {
       int shorter = Math.min(evaluationSeconds, stepSeconds);
-      if (Math.max(evaluationSeconds, stepSeconds) % shorter != 0) {
-        throw new IllegalArgumentException(
-            "the evaluation interval must be a part or a multiple of the step of %d s, was %d s"
-                .formatted(stepSeconds, evaluationSeconds));
-      }
+      require(
+          Math.max(evaluationSeconds, stepSeconds) % shorter == 0,
+          "the evaluation interval must be a part or a multiple of the step of %d s, was %d s"
+              .formatted(stepSeconds, evaluationSeconds));
       return shorter;
     }
   }
 
   /**
-   * @param contenders at least one; all engines must have the same {@code cache_size}
+   * @param contenders at least one; the engines share their forecasts, so their plans must last
+   *     equally long
    * @param nanoTime measures how long planning takes
-   * @throws IllegalArgumentException if they do not, or if the evaluation interval does not fit the
-   *     steps
+   * @throws IllegalArgumentException if the evaluation interval does not fit the steps
    */
   public Replay(
       PlayedTrace played, Setup setup, List<Contender> contenders, LongSupplier nanoTime) {
-    this(
-        played,
-        setup,
-        contenders,
-        nanoTime,
-        new Hooks(Optional.empty(), Installation.Setup::unobserved));
-  }
-
-  /** The parts of an engine's {@link Installation.Setup} that the caller chooses. */
-  private record Hooks(
-      Optional<UnaryOperator<Forecaster>> unsharedForecasts,
-      Function<StateStore, Committer> committers) {}
-
-  private Replay(
-      PlayedTrace played,
-      Setup setup,
-      List<Contender> contenders,
-      LongSupplier nanoTime,
-      Hooks hooks) {
     this.played = played;
     this.setup = setup;
     this.nanoTime = nanoTime;
-    this.hooks = hooks;
     this.score = new ForecastScore(played);
     this.agents = contenders.stream().map(contender -> new ContenderRun(contender, this)).toList();
   }
 
-  /** Returns a replay of one engine whose decisions go to the listeners of a running service. */
-  public static Replay observed(
-      PlayedTrace played, Setup setup, Contender engine, Committer committer) {
+  /** Returns a replay of {@code exact} whose decisions go to the listeners of a running service. */
+  public static Replay observed(PlayedTrace played, Setup setup, Committer committer) {
+    return ofExact(played, setup, UnaryOperator.identity(), store -> committer);
+  }
+
+  /** Plays a trace to {@code exact} with another forecaster, and without reactive rules. */
+  public static Ledger playAlone(PlayedTrace played, Setup setup, Forecaster forecaster) {
+    Replay replay = ofExact(played, setup, own -> forecaster, Installation.Setup::unobserved);
+    IntStream.range(played.first(), played.end()).forEach(replay.agents.getFirst()::play);
+    return replay.ledger(0);
+  }
+
+  private static Replay ofExact(
+      PlayedTrace played,
+      Setup setup,
+      UnaryOperator<Forecaster> forecasts,
+      Function<StateStore, Committer> committers) {
+    PlanRequest.Options options =
+        new PlanRequest.Options(played.stepSeconds(), Optional.empty(), Map.of());
+    Autoscaler exact = new TraceInstallation(played, setup).plugin(options, forecasts, committers);
     return new Replay(
-        played, setup, List.of(engine), () -> 0, new Hooks(Optional.empty(), store -> committer));
+        played, setup, List.of(new Contender("exact", 0, false, 0, any -> exact)), () -> 0);
   }
 
   /** Returns the optimizer of a contender that is an engine. */
@@ -236,28 +224,6 @@ public final class Replay {
   /** Returns the ledger of a contender, which grows with each step. */
   public Ledger ledger(int contender) {
     return agents.get(contender).row().ledger();
-  }
-
-  /**
-   * Plays a trace to one engine, without reactive rules.
-   *
-   * @param setup with one evaluation in each step
-   * @param forecasts wraps or replaces the engine's own forecaster
-   */
-  public static Ledger playAlone(
-      PlayedTrace played, Setup setup, Contender engine, UnaryOperator<Forecaster> forecasts) {
-    ContenderRun agent =
-        new Replay(
-                played,
-                setup,
-                List.of(engine),
-                () -> 0,
-                new Hooks(Optional.of(forecasts), Installation.Setup::unobserved))
-            .agents.get(0);
-    for (int step = played.first(); step < played.end(); step++) {
-      agent.play(step);
-    }
-    return agent.row().ledger();
   }
 
   /** The forecaster of the first engine serves all. */
@@ -283,39 +249,9 @@ public final class Replay {
    * Returns an engine behind the strategy plugin. Each has a service of its own, because reactive
    * rules remember their replicas. Forecasts are shared, so all must plan at the same times.
    */
-  Autoscaler engine(PlanRequest.Options typed) {
-    PlanRequest.Options options = forService(typed);
-    if (cacheSeconds.orElse(options.cacheSeconds()) != options.cacheSeconds()) {
-      throw new IllegalArgumentException("the engines of a replay must have one cache_size");
-    }
-    cacheSeconds = OptionalInt.of(options.cacheSeconds());
-    return new SimulatedPlugin(
-        new TraceInstallation(played, setup)
-            .start(hooks.unsharedForecasts().orElse(this::shared), hooks.committers()),
-        options,
-        setup.limits(),
-        setup.startupSeconds());
-  }
-
-  /** Adds what a policy for replicas that are not ideal says, unless it is set. */
-  private PlanRequest.Options forService(PlanRequest.Options typed) {
-    if (!setup.service().isCounted()) {
-      return typed;
-    }
-    double level = new PlanningParameters(setup.parameters(), typed.overrides()).serviceLevel();
-    OptionalDouble latency = setup.service().playing(played, false).replicas().latencySeconds();
-    Map<Parameter, Object> policy = new EnumMap<>(Parameter.class);
-    policy.put(Parameter.LEARN_CAPACITY, setup.service().learned());
-    if (!setup.service().learned()) {
-      policy.put(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, played.requestsPerSecondPerReplica());
-    } else if (level > 0 && latency.isPresent() && !played.hasRecordedNoise()) {
-      policy.put(Parameter.LATENCY_MS, 1000 * latency.getAsDouble());
-      policy.put(Parameter.LATENCY_PERCENT, level);
-    }
-    policy.keySet().removeAll(setup.parameters().keySet());
-    policy.putAll(typed.overrides());
-    return new PlanRequest.Options(
-        typed.cacheSeconds(), typed.engine(), policy, typed.policy(), typed.dryRun());
+  Autoscaler engine(PlanRequest.Options options) {
+    return new TraceInstallation(played, setup)
+        .plugin(options, this::shared, Installation.Setup::unobserved);
   }
 
   /**

@@ -28,17 +28,12 @@ public record Service(
   /** Ideal replicas whose capacity is typed, and nothing happens to them. */
   public static final Service IDEAL =
       new Service(
-          ReplicaKind.IDEAL, OptionalDouble.empty(), List.of(), false, OptionalDouble.empty());
-
-  /** Creates a service whose only noise is that of its load. */
-  public Service(
-      ReplicaKind kind,
-      OptionalDouble latencySeconds,
-      List<Event> events,
-      boolean learned,
-      OptionalDouble guess) {
-    this(kind, latencySeconds, events, learned, guess, false);
-  }
+          ReplicaKind.IDEAL,
+          OptionalDouble.empty(),
+          List.of(),
+          false,
+          OptionalDouble.empty(),
+          false);
 
   Events eventsOf(PlayedTrace played) {
     return new Events(played.grid().epochSecondAt(played.first()), events);
@@ -51,7 +46,7 @@ public record Service(
    */
   public RateService playing(PlayedTrace played, boolean carried) {
     OptionalDouble latency =
-        latencySeconds.isPresent()
+        isCounted() && latencySeconds.isPresent()
             ? latencySeconds
             : kind.latencySeconds(played.requestsPerSecondPerReplica());
     return new RateService(
@@ -62,6 +57,6 @@ public record Service(
 
   /** Tells whether requests are counted with their errors, unlike in a recorded load. */
   public boolean isCounted() {
-    return !equals(IDEAL);
+    return kind != ReplicaKind.IDEAL || !events.isEmpty() || learned || noisy;
   }
 }

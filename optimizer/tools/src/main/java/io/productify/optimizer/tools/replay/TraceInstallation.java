@@ -6,8 +6,12 @@ import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.pipeline.Committer;
+import io.productify.optimizer.plan.request.Parameter;
+import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.plan.request.PlanningParameters;
 import io.productify.optimizer.plan.request.PlanningSettings;
 import io.productify.optimizer.simulation.Installation;
+import io.productify.optimizer.simulation.SimulatedPlugin;
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.prometheus.Scrapes;
 import io.productify.optimizer.simulation.service.PlayedTrace;
@@ -15,8 +19,10 @@ import io.productify.optimizer.simulation.service.RateService;
 import io.productify.optimizer.state.StateStore;
 import io.productify.optimizer.wiring.config.Configuration;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -29,9 +35,11 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
   private static final int STALENESS_SECONDS = 300;
   private static final int DAY_SECONDS = 86_400;
 
-  /** Returns an installation whose Prometheus has the load before the replay. */
-  Installation start(
-      UnaryOperator<Forecaster> forecasts, Function<StateStore, Committer> committers) {
+  /** Returns the plugin before an installation whose Prometheus has the load before the replay. */
+  SimulatedPlugin plugin(
+      PlanRequest.Options options,
+      UnaryOperator<Forecaster> forecasts,
+      Function<StateStore, Committer> committers) {
     int step = played.stepSeconds();
     Events events = setup.service().eventsOf(played);
     WindowSettings window = Installation.Setup.coarseWindow(step, setup.model().windowPoints());
@@ -49,7 +57,29 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
         .service()
         .guess()
         .ifPresent(share -> installation.store().edit(installation.target(), none -> guess(share)));
-    return installation;
+    return new SimulatedPlugin(
+        installation, forService(options), setup.limits(), setup.startupSeconds());
+  }
+
+  /** Adds what a policy for replicas that are not ideal says, unless it is set. */
+  private PlanRequest.Options forService(PlanRequest.Options typed) {
+    if (!setup.service().isCounted()) {
+      return typed;
+    }
+    double level = new PlanningParameters(setup.parameters(), typed.overrides()).serviceLevel();
+    OptionalDouble latency = setup.service().playing(played, false).replicas().latencySeconds();
+    Map<Parameter, Object> policy = new EnumMap<>(Parameter.class);
+    policy.put(Parameter.LEARN_CAPACITY, setup.service().learned());
+    if (!setup.service().learned()) {
+      policy.put(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, played.requestsPerSecondPerReplica());
+    } else if (level > 0 && latency.isPresent() && !played.hasRecordedNoise()) {
+      policy.put(Parameter.LATENCY_MS, 1000 * latency.getAsDouble());
+      policy.put(Parameter.LATENCY_PERCENT, level);
+    }
+    policy.keySet().removeAll(setup.parameters().keySet());
+    policy.putAll(typed.overrides());
+    return new PlanRequest.Options(
+        typed.cacheSeconds(), typed.engine(), policy, typed.policy(), typed.dryRun());
   }
 
   private String guess(double share) {
@@ -61,29 +91,18 @@ record TraceInstallation(PlayedTrace played, Replay.Setup setup) {
 
   private OptimizerConfig config() {
     Map<String, String> keys = new HashMap<>(setup.model().configuration());
-    keys.putAll(
-        Map.of(
-            "optimizer.weight.request",
-            Double.toString(1 / played.requestsPerSecondPerReplica()),
-            "optimizer.weight.backlog",
-            "1",
-            "optimizer.timezone",
-            setup.model().zone().getId(),
-            "optimizer.default-response-time-seconds",
-            "1",
-            "optimizer.fallback-cpu-alloc",
-            "1000",
-            "optimizer.cost-cpu-mhz-hour",
-            "0.001",
-            "optimizer.cost-mem-gb-hour",
-            "0",
-            "optimizer.request-timeout-ms",
-            Integer.toString(1000 * DAY_SECONDS),
-            "optimizer.surge-guard",
-            Boolean.toString(setup.model().surgeGuard()),
-            "optimizer.staleness-seconds",
-            Integer.toString(
-                Math.min(DAY_SECONDS, Math.max(STALENESS_SECONDS, played.stepSeconds())))));
+    double weight = 1 / played.requestsPerSecondPerReplica();
+    int staleness = Math.clamp(played.stepSeconds(), STALENESS_SECONDS, DAY_SECONDS);
+    keys.put("optimizer.weight.request", Double.toString(weight));
+    keys.put("optimizer.weight.backlog", "1");
+    keys.put("optimizer.timezone", setup.model().zone().getId());
+    keys.put("optimizer.default-response-time-seconds", "1");
+    keys.put("optimizer.fallback-cpu-alloc", "1000");
+    keys.put("optimizer.cost-cpu-mhz-hour", "0.001");
+    keys.put("optimizer.cost-mem-gb-hour", "0");
+    keys.put("optimizer.request-timeout-ms", Integer.toString(1000 * DAY_SECONDS));
+    keys.put("optimizer.surge-guard", Boolean.toString(setup.model().surgeGuard()));
+    keys.put("optimizer.staleness-seconds", Integer.toString(staleness));
     return Configuration.of(keys);
   }
 

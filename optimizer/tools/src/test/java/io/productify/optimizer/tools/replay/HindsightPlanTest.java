@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.simulation.service.PlayedTrace;
-import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,9 +19,7 @@ class HindsightPlanTest {
     double[] load = new double[7];
     java.util.Arrays.setAll(load, i -> random.nextInt(4) == 0 ? 0 : 3.5 * random.nextDouble());
     PlayedTrace played = PlayedTraces.of(60, load, 1);
-    Replay.Setup setup =
-        new Replay.Setup(
-            60, LedgerTest.PRICES, 0, new Limits(min, max), false, Replays.ENGINES, Map.of(), 75);
+    Replay.Setup setup = LedgerTest.setup(new Limits(min, max), false);
     double found = new HindsightPlan(played, setup).row().orElseThrow().ledger().cost();
     double least = Double.POSITIVE_INFINITY;
     int choices = max - min + 1;
@@ -43,7 +40,7 @@ class HindsightPlanTest {
   }
 
   private static double cost(PlayedTrace played, Replay.Setup setup, int[] above) {
-    Ledger ledger = new Ledger(played, setup.prices(), setup.carried());
+    Ledger ledger = new Ledger(played, setup);
     int before = setup.replicasAtStart(played);
     for (int i = 0; i < above.length; i++) {
       int count = setup.limits().min() + above[i];

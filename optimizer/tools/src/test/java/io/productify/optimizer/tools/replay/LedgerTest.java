@@ -3,19 +3,37 @@ package io.productify.optimizer.tools.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.productify.optimizer.plan.engine.Prices;
+import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.Parameter;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Steps of a minute; a replica costs 1 a step, a missing one 20, of a tenth of the demand 10. */
 class LedgerTest {
 
-  static final Prices PRICES =
-      new Prices(new Prices.Shortfall(10, 20, 0.1), new Prices.Changes(0.5, 0.1), 3, 1);
+  static Replay.Setup setup(Limits limits, boolean carried) {
+    Map<Parameter, Object> prices =
+        Map.of(
+            Parameter.SLA_SOFT,
+            10.0,
+            Parameter.SLA_HARD,
+            20.0,
+            Parameter.SOFT_FRACTION,
+            0.1,
+            Parameter.STARTUP_COST,
+            0.5,
+            Parameter.SHUTDOWN_COST,
+            0.1,
+            Parameter.CARRY_COST,
+            3.0);
+    return new Replay.Setup(
+        60, 0, limits, carried, Replays.ENGINES, prices, 75, Service.IDEAL, Replay.Model.DEFAULT);
+  }
 
   private static Ledger ledger(boolean carried, double... load) {
     double[] all = new double[load.length + 1];
     System.arraycopy(load, 0, all, 1, load.length);
-    return new Ledger(PlayedTraces.of(60, all, 1), PRICES, carried);
+    return new Ledger(PlayedTraces.of(60, all, 1), setup(Replays.LIMITS, carried));
   }
 
   @Test
@@ -39,8 +57,7 @@ class LedgerTest {
     ledger.served(2, 3, 1);
     ledger.served(3, 3, 1);
     assertThat(ledger.replicaHours()).isEqualTo(9 / 60.0, within(1e-12));
-    assertThat(ledger.demand()).isEqualTo(9);
-    assertThat(ledger.served()).isEqualTo(8);
+
     assertThat(ledger.unservedShare()).isEqualTo(1 / 9.0, within(1e-12));
     assertThat(ledger.lackingSeconds()).isEqualTo(60);
     assertThat(ledger.largestDeficit()).isEqualTo(1);
@@ -75,7 +92,7 @@ class LedgerTest {
     Ledger ledger = ledger(false, Double.NaN, 2);
     ledger.served(1, 1, 1);
     ledger.served(2, 2, 1);
-    assertThat(ledger.demand()).isEqualTo(2);
+    assertThat(ledger.unservedShare()).isZero();
     assertThat(ledger.costOfShortfall()).isZero();
     assertThat(ledger.costOfReplicas()).as("its replicas cost all the same").isEqualTo(3);
     assertThat(ledger.meanUtilization()).isEqualTo(1);

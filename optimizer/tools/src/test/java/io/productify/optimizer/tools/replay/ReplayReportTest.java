@@ -15,7 +15,7 @@ class ReplayReportTest {
   private static final PlayedTrace FIFTY = PlayedTraces.of(60, new double[] {50, 50, 50}, 1);
 
   private static Row row(PlayedTrace played, int... counts) {
-    Ledger ledger = new Ledger(played, Replays.PRICES, false);
+    Ledger ledger = new Ledger(played, Replays.setup(60, 0));
     for (int i = 0; i < counts.length; i++) {
       ledger.served(played.first() + i, counts[i], 1);
     }

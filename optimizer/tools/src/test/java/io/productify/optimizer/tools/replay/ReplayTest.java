@@ -77,9 +77,9 @@ class ReplayTest {
         missing += ledger.deficit()[i];
         replicaHours += ledger.replicas()[i] * 300 / 3600.0;
       }
-      assertThat(ledger.demand()).isCloseTo(demand, within(1e-6));
+
       double left = carried ? ledger.waiting() : missing;
-      assertThat(ledger.served() + left).as(row.name()).isCloseTo(demand, within(1e-6));
+      assertThat(ledger.unservedShare() * demand).as(row.name()).isCloseTo(left, within(1e-6));
       assertThat(ledger.replicaHours()).isCloseTo(replicaHours, within(1e-6));
       assertThat(ledger.costOfReplicas()).isCloseTo(replicaHours * 12, within(1e-6));
       int[] counts = ledger.replicas();
@@ -107,7 +107,7 @@ class ReplayTest {
         " ",
         List.of(
             ledger.replicaHours() + "",
-            ledger.served() + "",
+            ledger.unservedShare() + "",
             ledger.lackingSeconds() + "",
             ledger.cost() + "",
             ledger.changes() + "",
@@ -135,13 +135,9 @@ class ReplayTest {
     Ledger exact = report.rows().get(0).ledger();
     Ledger reactive = report.rows().get(7).ledger();
     Ledger hybrid = report.rows().get(8).ledger();
-    assertThat(unserved(hybrid)).isLessThan(unserved(exact));
+    assertThat(hybrid.unservedShare()).isLessThan(exact.unservedShare());
     assertThat(hybrid.replicaHours()).isBetween(exact.replicaHours(), reactive.replicaHours());
     assertThat(reactive.changes()).isLessThan(hybrid.changes());
-  }
-
-  private static double unserved(Ledger ledger) {
-    return ledger.demand() - ledger.served();
   }
 
   @Test
@@ -242,14 +238,15 @@ class ReplayTest {
     Replay.Setup setup =
         new Replay.Setup(
             300,
-            Replays.PRICES,
             900,
             Replays.LIMITS,
             false,
             new EngineRegistry(
                 List.of(new ExactEngine(), eight), EngineRegistry.Roles.only("exact")),
             Replays.PARAMETERS,
-            75);
+            75,
+            Service.IDEAL,
+            Replay.Model.DEFAULT);
     Replays.run(PlayedTraces.of(300, load, 10), setup, List.of(Replays.engine("eight", 10)));
     assertThat(eight.starting()).as("5 run at first").startsWith(0, 3, 3, 0);
   }
@@ -301,16 +298,6 @@ class ReplayTest {
     assertThat(java.util.Arrays.copyOf(report.rows().get(1).ledger().replicas(), 7))
         .as("to the second: acts again when the cooldown is over")
         .containsExactly(9, 10, 10, 10, 13, 13, 13);
-  }
-
-  @Test
-  void refusesEnginesThatPlanDifferentlyFar() {
-    assertThatThrownBy(() ->
-            Replays.run(
-                PlayedTraces.wavy(1, 100, 1),
-                AT_ONCE,
-                List.of(Replays.engine("exact", 10), Replays.engine("hold", 600))))
-        .hasMessage("the engines of a replay must have one cache_size");
   }
 
   @Test

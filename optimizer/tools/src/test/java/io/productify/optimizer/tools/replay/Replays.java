@@ -3,7 +3,6 @@ package io.productify.optimizer.tools.replay;
 import io.productify.optimizer.plan.engine.EngineRegistry;
 import io.productify.optimizer.plan.engine.Hold;
 import io.productify.optimizer.plan.engine.Hybrid;
-import io.productify.optimizer.plan.engine.Prices;
 import io.productify.optimizer.plan.engine.Proportional;
 import io.productify.optimizer.plan.engine.Reactive;
 import io.productify.optimizer.plan.engine.exact.ExactEngine;
@@ -20,10 +19,21 @@ import java.util.Optional;
 final class Replays {
 
   static final Map<Parameter, Object> PARAMETERS =
-      Map.of(Parameter.SLA_HARD, 20.0, Parameter.MAX_SCALE_UP, 40, Parameter.MAX_SCALE_DOWN, 40);
-
-  static final Prices PRICES =
-      new Prices(new Prices.Shortfall(20, 20, 0.1), new Prices.Changes(0.5, 0.1), 20, 1);
+      Map.of(
+          Parameter.SLA_SOFT,
+          20.0,
+          Parameter.SLA_HARD,
+          20.0,
+          Parameter.STARTUP_COST,
+          0.5,
+          Parameter.SHUTDOWN_COST,
+          0.1,
+          Parameter.CARRY_COST,
+          20.0,
+          Parameter.MAX_SCALE_UP,
+          40,
+          Parameter.MAX_SCALE_DOWN,
+          40);
 
   static final Limits LIMITS = new Limits(1, 40);
 
@@ -45,7 +55,15 @@ final class Replays {
 
   static Replay.Setup setup(int evaluationSeconds, int startupSeconds, boolean carried) {
     return new Replay.Setup(
-        evaluationSeconds, PRICES, startupSeconds, LIMITS, carried, ENGINES, PARAMETERS, 75);
+        evaluationSeconds,
+        startupSeconds,
+        LIMITS,
+        carried,
+        ENGINES,
+        PARAMETERS,
+        75,
+        Service.IDEAL,
+        Replay.Model.DEFAULT);
   }
 
   static Contender engine(String name, int cacheSeconds) {

@@ -6,22 +6,14 @@ import io.productify.optimizer.forecast.ensemble.ForecastSettings;
 import io.productify.optimizer.forecast.fit.FitCache;
 import io.productify.optimizer.forecast.fit.FitListener;
 import io.productify.optimizer.forecast.fit.LoadForecaster;
-import io.productify.optimizer.plan.engine.EngineRegistry;
-import io.productify.optimizer.plan.engine.exact.ExactEngine;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.Parameter;
-import io.productify.optimizer.plan.request.PlanRequest;
-import io.productify.optimizer.plan.request.PlanningParameters;
 import io.productify.optimizer.simulation.service.PlayedTrace;
 import io.productify.optimizer.simulation.service.Trace;
-import io.productify.optimizer.tools.replay.Contender;
 import io.productify.optimizer.tools.replay.Replay;
 import io.productify.optimizer.tools.replay.Service;
-import io.productify.optimizer.view.baseline.NamedSettings;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Plays the load of a service to the real optimizer in the coarse simulation. A replica serves its
@@ -57,25 +49,17 @@ record ServiceReplay(
     Replay.Setup setup =
         new Replay.Setup(
             STEP_SECONDS,
-            new PlanningParameters(policy, Map.of()).prices(),
             startupSteps * STEP_SECONDS,
             limits,
-            false,
-            new EngineRegistry(List.of(new ExactEngine()), EngineRegistry.Roles.only("exact")),
             policy,
-            100,
             Service.IDEAL,
             new Replay.Model(1, WINDOW_POINTS, true, zone, CONFIGURATION));
-    Contender engine =
-        Contender.engine(
-            NamedSettings.parse("exact"),
-            new PlanRequest.Options(STEP_SECONDS, Optional.empty(), Map.of()));
+
     Forecaster quick =
         new LoadForecaster(
             new FitCache(new EnsembleFitter(ForecastSettings.DEFAULT), FIT_SECONDS),
             new FitListener() {});
-    return Replay.playAlone(
-            new PlayedTrace("service", load, first, provenRate), setup, engine, own -> quick)
+    return Replay.playAlone(new PlayedTrace("service", load, first, provenRate), setup, quick)
         .replicas();
   }
 
