@@ -35,6 +35,7 @@ import org.apache.commons.math3.stat.descriptive.rank.Percentile;
 import org.apache.commons.math3.stat.descriptive.rank.Percentile.EstimationType;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Help.Visibility;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -67,13 +68,14 @@ public final class Backtest extends Tool {
   @Option(
       names = "--trace",
       required = true,
+      showDefaultValue = Visibility.NEVER,
       arity = "1..*",
       paramLabel = "FILE|prometheus",
       description = {
         "Exports of the load: CSV with times and values, the JSON of a metrics store, or - for standard input;",
         "a file of optimizer record; or prometheus, to read the load of --load or --app from there."
       })
-  private @Nullable List<String> sources;
+  private List<String> sources = List.of();
 
   @Mixin private final TraceReader files = new TraceReader();
   @Mixin private final PrometheusOptions prometheus;
@@ -143,9 +145,9 @@ public final class Backtest extends Tool {
   /** Replays every trace and prints the comparison; returns 1 if a trace cannot be used. */
   @Override
   protected int run() {
-    List<String> read = sources == null ? List.of() : sources;
+
     week =
-        read.stream()
+        sources.stream()
             .map(Path::of)
             .filter(file -> file.toString().endsWith(Recording.SUFFIX) || Recording.isOne(file))
             .findAny()
@@ -153,12 +155,12 @@ public final class Backtest extends Tool {
 
     week.ifPresent(
         recorded -> tell("the recording sets " + checked(() -> recorded.setDefaults(command()))));
-    List<Contender> contenders = checked(() -> contenders(read));
+    List<Contender> contenders = checked(() -> contenders());
     checked(conditions::doubts).forEach(this::warn);
     if (maxWaitSeconds != null) {
-      return ofQueues(read, maxWaitSeconds);
+      return ofQueues(maxWaitSeconds);
     }
-    BacktestReport report = new BacktestReport(replays(read, contenders), cpuRequest != null);
+    BacktestReport report = new BacktestReport(replays(contenders), cpuRequest != null);
     print(json ? Json.text(report.json()) : report.text());
     try {
       if (out != null) {
@@ -172,15 +174,13 @@ public final class Backtest extends Tool {
     }
   }
 
-  private int ofQueues(List<String> read, int seconds) {
+  private int ofQueues(int seconds) {
     List<QueueReplay> replays = new ArrayList<>();
-    for (String source : read) {
+    for (String source : sources) {
       replays.addAll(conditions.ofQueue(trace(source), seconds));
     }
     List<QueueReplay.Result> results = new ArrayList<>();
-    try (Progress bar =
-        new Progress(
-            command().getErr(), !json && (progress || Progress.isSeen()), replays.size())) {
+    try (Progress bar = progress(replays.size())) {
       for (QueueReplay replay : replays) {
         bar.show(results.size());
         results.add(replay.run());
@@ -192,9 +192,9 @@ public final class Backtest extends Tool {
   }
 
   /** Checks all options, and returns the autoscalers. */
-  private List<Contender> contenders(List<String> read) {
+  private List<Contender> contenders() {
     require(
-        week.isEmpty() || read.size() == 1,
+        week.isEmpty() || sources.size() == 1,
         "a recording has its own policy, so give it as the only --trace");
     if (cpuRequest != null) {
       require(
@@ -205,7 +205,7 @@ public final class Backtest extends Tool {
     }
     List<Contender> contenders = conditions.contenders();
     int step = files.stepSeconds().orElse(PROMETHEUS_STEP_SECONDS);
-    if (read.contains(PROMETHEUS)) {
+    if (sources.contains(PROMETHEUS)) {
       require(
           !target(prometheus.settings(configuration())).isCpu() || cpuRequest != null,
           "--load cpu needs --cpu-request, the cores of a replica");
@@ -226,30 +226,30 @@ public final class Backtest extends Tool {
     return contenders;
   }
 
-  private List<ReplayReport> replays(List<String> read, List<Contender> contenders) {
+  private List<ReplayReport> replays(List<Contender> contenders) {
     List<PlayedTrace> traces = new ArrayList<>();
-    for (String source : read) {
+    for (String source : sources) {
       traces.add(trace(source));
     }
     int steps = traces.stream().mapToInt(PlayedTrace::steps).sum();
-    boolean shown = !json && (progress || Progress.isSeen());
+
     List<ReplayReport> replays = new ArrayList<>();
-    try (Progress bar = new Progress(command().getErr(), shown, steps)) {
+    try (Progress bar = progress(steps)) {
       int before = 0;
       for (PlayedTrace trace : traces) {
         int played = before;
-        replays.add(
-            new Replay(
-                    trace,
-                    conditions.setup(
-                        trace.stepSeconds(), (long) trace.steps() * trace.stepSeconds()),
-                    contenders,
-                    System::nanoTime)
-                .run(done -> bar.show(played + done)));
+        int step = trace.stepSeconds();
+        Replay.Setup setup = conditions.setup(step, (long) trace.steps() * step);
+        Replay replay = new Replay(trace, setup, contenders, System::nanoTime);
+        replays.add(replay.run(done -> bar.show(played + done)));
         before += trace.steps();
       }
     }
     return replays;
+  }
+
+  private Progress progress(int total) {
+    return new Progress(command().getErr(), !json && (progress || Progress.isSeen()), total);
   }
 
   private PlayedTrace trace(String source) {

@@ -12,17 +12,17 @@ import io.productify.optimizer.tools.replay.ReplayReport;
 import io.productify.optimizer.tools.replay.ReplayReport.Row;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.jspecify.annotations.Nullable;
@@ -63,22 +63,21 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
         "cost",
         "relative",
         "ms");
-    rows(replay)
-        .forEach(row -> {
-          Ledger ledger = row.ledger();
-          table.row(
-              "  " + row.name(),
-              decimal(ledger.replicaHours(), 1),
-              percent(ledger.unservedShare(), 3),
-              ledger.lackingSeconds(),
-              decimal(ledger.largestDeficit(), 2),
-              ledger.changes(),
-              ledger.reversals(),
-              percent(ledger.meanUtilization(), 1),
-              decimal(ledger.cost(), 1),
-              decimal(replay.relativeCost(row), 3),
-              row.planning().map(planning -> decimal(planning.millisEach(), 2)).orElse(""));
-        });
+    for (Row row : rows(replay)) {
+      Ledger ledger = row.ledger();
+      table.row(
+          "  " + row.name(),
+          decimal(ledger.replicaHours(), 1),
+          percent(ledger.unservedShare(), 3),
+          ledger.lackingSeconds(),
+          decimal(ledger.largestDeficit(), 2),
+          ledger.changes(),
+          ledger.reversals(),
+          percent(ledger.meanUtilization(), 1),
+          decimal(ledger.cost(), 1),
+          decimal(replay.relativeCost(row), 3),
+          row.planning().map(planning -> decimal(planning.millisEach(), 2)).orElse(""));
+    }
     PlayedTrace played = replay.played();
     StringBuilder text = new StringBuilder();
     text.append(
@@ -93,16 +92,14 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
                         ? " at its ceiling, of which a baseline's target is a share; unserved is the work above it"
                         : ""))
         .append(table);
-    if (replay.rows().stream().anyMatch(row -> row.ledger().isCounted())) {
-      replay
-          .rows()
-          .forEach(row ->
-              text.append(
-                  "  good requests: %s with %s\n"
-                      .formatted(percent(row.ledger().goodShare(), 3), row.name())));
+    List<Row> counted = replay.rows().stream().filter(row -> row.ledger().isCounted()).toList();
+    for (Row row : counted) {
+      text.append(
+          "  good requests: %s with %s\n"
+              .formatted(percent(row.ledger().goodShare(), 3), row.name()));
     }
-    replay.rows().stream()
-        .filter(row -> row.ledger().isCounted() && row.planning().isPresent())
+    counted.stream()
+        .filter(row -> row.planning().isPresent())
         .forEach(row -> text.append(trials(row, played)));
     for (ForecastScore.AtHorizon at : replay.forecasts().horizons()) {
       text.append(
@@ -127,66 +124,66 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
   }
 
   /** Returns the autoscalers, and at last the cheapest counts in hindsight. */
-  private static Stream<Row> rows(ReplayReport replay) {
-    return Stream.concat(replay.rows().stream(), replay.inHindsight().stream());
+  private static List<Row> rows(ReplayReport replay) {
+    return Stream.concat(replay.rows().stream(), replay.inHindsight().stream()).toList();
   }
 
   /** Returns tables in which letters stand for the autoscalers. */
   private String summary() {
-    StringBuilder text = new StringBuilder();
-    List<Row> autoscalers = replays.get(0).rows();
-    List<Object> medians = new ArrayList<>(List.of("median"));
-    for (int i = 0; i < autoscalers.size(); i++) {
-      int column = i;
-      text.append("%c  %s\n".formatted('A' + i, autoscalers.get(i).name()));
-      double[] costs =
-          replays.stream().mapToDouble(r -> r.relativeCost(r.rows().get(column))).toArray();
-      medians.add(decimal(new Median().evaluate(costs), 3));
-    }
+    List<Row> autoscalers = replays.getFirst().rows();
+    String names =
+        columns()
+            .map(i -> "%c  %s\n".formatted('A' + i, autoscalers.get(i).name()))
+            .collect(Collectors.joining());
     TextTable costs = table((replay, row) -> decimal(replay.relativeCost(row), 3));
-    costs.row(medians.toArray());
-    return text.append("\ncost over the cheapest in hindsight\n")
-        .append(costs)
-        .append("\nunserved, %\n")
-        .append(table((replay, row) -> decimal(100 * row.ledger().unservedShare(), 3)))
-        .append("\nchanges\n")
-        .append(table((replay, row) -> row.ledger().changes()))
-        .append("\nreversals\n")
-        .append(table((replay, row) -> row.ledger().reversals()))
-        .append('\n')
-        .toString();
+    costs.row("median", columns().map(column -> decimal(medianCost(column), 3)));
+    return "%s\ncost over the cheapest in hindsight\n%s\nunserved, %%\n%s\nchanges\n%s\nreversals\n%s\n"
+        .formatted(
+            names,
+            costs,
+            table((replay, row) -> decimal(100 * row.ledger().unservedShare(), 3)),
+            table((replay, row) -> row.ledger().changes()),
+            table((replay, row) -> row.ledger().reversals()));
+  }
+
+  private Stream<Integer> columns() {
+    return IntStream.range(0, replays.getFirst().rows().size()).boxed();
+  }
+
+  private double medianCost(int column) {
+    return new Median()
+        .evaluate(
+            replays.stream().mapToDouble(r -> r.relativeCost(r.rows().get(column))).toArray());
   }
 
   /** Returns a table with a row for each trace and a column for each autoscaler. */
   private TextTable table(BiFunction<ReplayReport, Row, Object> figure) {
     TextTable table = new TextTable();
-    List<Object> letters = new ArrayList<>(List.of(""));
-    for (int i = 0; i < replays.get(0).rows().size(); i++) {
-      letters.add((char) ('A' + i));
-    }
-    table.row(letters.toArray());
+    table.row("", columns().map(i -> (char) ('A' + i)));
     for (ReplayReport replay : replays) {
-      List<Object> cells = new ArrayList<>(List.of(replay.played().name()));
-      replay.rows().forEach(row -> cells.add(figure.apply(replay, row)));
-      table.row(cells.toArray());
+      table.row(
+          replay.played().name(), replay.rows().stream().map(row -> figure.apply(replay, row)));
     }
     return table;
   }
 
-  /** Returns {@code report.json}: results, and {@code timing}, which differs in every run. */
-  Map<String, Object> json() {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("traces", replays.stream().map(this::trace).toList());
-    json.put("timing", replays.stream().map(BacktestReport::timing).toList());
-    return json;
+  /** The content of {@code report.json}: results, and the timing, which differs in every run. */
+  record Document(List<Map<String, @Nullable Object>> traces, List<Timing> timing) {}
+
+  record Timing(String trace, Map<String, Double> millisPerPlan) {}
+
+  Document json() {
+    return new Document(
+        replays.stream().map(this::trace).toList(),
+        replays.stream().map(BacktestReport::timing).toList());
   }
 
-  private static Map<String, Object> timing(ReplayReport replay) {
+  private static Timing timing(ReplayReport replay) {
     Map<String, Double> millis = new LinkedHashMap<>();
     for (Row row : replay.rows()) {
       row.planning().ifPresent(planning -> millis.put(row.name(), planning.millisEach()));
     }
-    return Map.of("trace", replay.played().name(), "millis_per_plan", millis);
+    return new Timing(replay.played().name(), millis);
   }
 
   private Map<String, @Nullable Object> trace(ReplayReport replay) {
@@ -241,7 +238,7 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
    * Returns {@code report.html}: the template with the report, the values of each step and uPlot
    * inside, so that it opens from its file without a server.
    */
-  String page() {
+  String page() throws IOException {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("report", json());
     data.put("series", replays.stream().map(BacktestReport::series).toList());
@@ -251,11 +248,9 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
         .replace("{data}", Json.line(data).replace("<", "\\u003c"));
   }
 
-  private static String resource(String path) {
+  private static String resource(String path) throws IOException {
     try (InputStream in = BacktestReport.class.getResourceAsStream(path)) {
       return new String(Objects.requireNonNull(in, path).readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 
@@ -268,8 +263,8 @@ record BacktestReport(List<ReplayReport> replays, boolean ofCpu) {
         "load", rounded(load),
         "median", rounded(replay.forecasts().median()),
         "upper", rounded(replay.forecasts().upper()),
-        "replicas", rows(replay).map(row -> row.ledger().replicas()).toList(),
-        "missing", rows(replay).map(row -> rounded(row.ledger().deficit())).toList());
+        "replicas", rows(replay).stream().map(row -> row.ledger().replicas()).toList(),
+        "missing", rows(replay).stream().map(row -> rounded(row.ledger().deficit())).toList());
   }
 
   /** More digits would only make the file larger. */

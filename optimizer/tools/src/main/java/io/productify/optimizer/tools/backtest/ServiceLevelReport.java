@@ -4,6 +4,7 @@ import static io.productify.optimizer.tools.output.TextTable.decimal;
 
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.tools.output.TextTable;
+import io.productify.optimizer.tools.replay.Ledger;
 import io.productify.optimizer.tools.replay.ReplayReport;
 import io.productify.optimizer.tools.replay.ReplayReport.Row;
 import java.math.BigDecimal;
@@ -11,7 +12,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.commons.math3.stat.StatUtils;
+import java.util.stream.Stream;
+import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,26 +55,20 @@ record ServiceLevelReport(List<ReplayReport> replays) {
    */
   private String table(String engine, List<Integer> columns) {
     TextTable table = new TextTable();
-    List<Object> levels = new ArrayList<>(List.of(""));
-    columns.forEach(column -> levels.add(level(replays.get(0).rows().get(column)) + " %"));
-    table.row(levels.toArray());
-    List<Double> costs = new ArrayList<>();
+    table.row(
+        "", columns.stream().map(column -> level(replays.getFirst().rows().get(column)) + " %"));
+    DescriptiveStatistics costs = new DescriptiveStatistics();
     for (ReplayReport replay : replays) {
-      List<Object> cells = new ArrayList<>(List.of(replay.played().name()));
-      for (int column : columns) {
-        Row row = replay.rows().get(column);
-        costs.add(replay.replicaHoursOverFewest(row));
-        cells.add(cell(row, replay));
-      }
-      table.row(cells.toArray());
+      List<Row> rows = columns.stream().map(replay.rows()::get).toList();
+      table.row(replay.played().name(), rows.stream().map(row -> cell(row, replay)));
+      rows.forEach(row -> costs.addValue(replay.replicaHoursOverFewest(row)));
     }
-    double mean = StatUtils.geometricMean(costs.stream().mapToDouble(cost -> cost).toArray());
     return """
     %s: replica-hours over the fewest, %% of the load served (best reactive rule)
     %sgeometric mean of the replica-hours over the fewest: %s
 
     """
-        .formatted(engine, table, decimal(mean, 3));
+        .formatted(engine, table, decimal(costs.getGeometricMean(), 3));
   }
 
   /** Returns a percentage without zeros at its end. */
@@ -92,35 +88,34 @@ record ServiceLevelReport(List<ReplayReport> replays) {
   }
 
   /**
-   * Returns the frontier of a trace for JSON: the best reactive rule for each service level, and
-   * the points of all reactive rules. Those of the engines are among the autoscalers.
+   * The frontier of a trace in JSON: the best reactive rule for each service level, and the points
+   * of all reactive rules. Those of the engines are among the autoscalers.
    */
-  static Map<String, Object> frontier(ReplayReport replay) {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put(
-        "service_levels",
-        replay.rows().stream()
-            .filter(row -> row.serviceLevel() > 0)
-            .map(row -> best(row, replay))
-            .toList());
-    json.put("reactive_rules", replay.rules().stream().map(rule -> point(rule, replay)).toList());
-    return json;
+  record Frontier(List<Best> serviceLevels, List<Point> reactiveRules) {}
+
+  record Best(String autoscaler, double serviceLevel, @Nullable String bestRule) {}
+
+  record Point(
+      String name, double unservedShare, double goodShare, double replicaHoursOverFewest) {}
+
+  static Frontier frontier(ReplayReport replay) {
+    Stream<Row> promising = replay.rows().stream().filter(row -> row.serviceLevel() > 0);
+    return new Frontier(
+        promising.map(row -> best(row, replay)).toList(),
+        replay.rules().stream().map(rule -> point(rule, replay)).toList());
   }
 
-  private static Map<String, @Nullable Object> best(Row row, ReplayReport replay) {
-    Map<String, @Nullable Object> json = new LinkedHashMap<>();
-    json.put("autoscaler", row.name());
-    json.put("service_level", row.serviceLevel());
-    json.put("best_rule", replay.bestRule(row.serviceLevel()).map(Row::name).orElse(null));
-    return json;
+  private static Best best(Row row, ReplayReport replay) {
+    double level = row.serviceLevel();
+    return new Best(row.name(), level, replay.bestRule(level).map(Row::name).orElse(null));
   }
 
-  private static Map<String, Object> point(Row rule, ReplayReport replay) {
-    Map<String, Object> json = new LinkedHashMap<>();
-    json.put("name", rule.name());
-    json.put("unserved_share", rule.ledger().unservedShare());
-    json.put("good_share", rule.ledger().goodShare());
-    json.put("replica_hours_over_fewest", replay.replicaHoursOverFewest(rule));
-    return json;
+  private static Point point(Row rule, ReplayReport replay) {
+    Ledger ledger = rule.ledger();
+    return new Point(
+        rule.name(),
+        ledger.unservedShare(),
+        ledger.goodShare(),
+        replay.replicaHoursOverFewest(rule));
   }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** A table in plain text, and the numbers in it. A number that is unknown is a dash. */
 public final class TextTable {
@@ -25,9 +26,13 @@ public final class TextTable {
     this.leftAligned = leftAligned;
   }
 
-  /** Adds a row. A single cell may be longer than its column. */
+  /** Adds a row. A stream stands for its cells. A single cell may be longer than its column. */
   public void row(Object... cells) {
-    rows.add(Arrays.stream(cells).map(String::valueOf).toList());
+    rows.add(
+        Arrays.stream(cells)
+            .<Object>flatMap(cell -> cell instanceof Stream<?> several ? several : Stream.of(cell))
+            .map(String::valueOf)
+            .toList());
   }
 
   /** Returns the rows, each ended by a line feed. */

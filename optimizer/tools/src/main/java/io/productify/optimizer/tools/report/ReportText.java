@@ -8,8 +8,6 @@ import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
 import io.productify.optimizer.view.Excerpt;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,40 +17,37 @@ record ReportText(FleetReport report) {
   @Override
   public String toString() {
     ReportWords words = new ReportWords(report);
+    Stream<ServiceReport> withoutAResult =
+        report.apart(false).stream().filter(each -> !each.cause().isEmpty());
     return Stream.of(
             lines(Stream.of(words.origin())),
             matches(),
             overview(words),
-            lines(
-                report.services().stream()
-                    .flatMap(each ->
-                        ReportWords.notes(each).stream().map(note -> each.name() + ": " + note))),
-            lines(
-                report.apart(true).stream()
-                    .map(each ->
-                        "%s: %s: %s"
-                            .formatted(
-                                each.name(),
-                                each.verdict().label(),
-                                ReportWords.whyNotToScale(each)))),
+            lines(report.services().stream().flatMap(each -> named(each, ReportWords.notes(each)))),
+            lines(report.apart(true).stream().map(ReportText::notToScale)),
             lines(
                 report.apart(false).stream()
-                    .flatMap(each ->
-                        ReportWords.advice(each).map(text -> each.name() + ": " + text).stream())),
+                    .flatMap(each -> named(each, ReportWords.advice(each).stream().toList()))),
             lines(words.countedInside()),
-            lines(
-                report.apart(false).stream()
-                    .filter(each -> !each.cause().isEmpty())
-                    .map(each ->
-                        "%s: %s: %s"
-                            .formatted(
-                                each.unit() == LoadUnit.CORES ? each.name() : each.load(),
-                                each.verdict().label(),
-                                each.cause()))),
+            lines(withoutAResult.map(ReportText::cause)),
             lines(words.headlines().stream().map(line -> line.figure() + " " + line.text())),
             lines(words.notices().stream()))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining("\n"));
+  }
+
+  private static Stream<String> named(ServiceReport service, List<String> remarks) {
+    return remarks.stream().map(remark -> service.name() + ": " + remark);
+  }
+
+  private static String notToScale(ServiceReport service) {
+    return String.join(
+        ": ", service.name(), service.verdict().label(), ReportWords.whyNotToScale(service));
+  }
+
+  private static String cause(ServiceReport service) {
+    String name = service.unit() == LoadUnit.CORES ? service.name() : service.load();
+    return String.join(": ", name, service.verdict().label(), service.cause());
   }
 
   private static String lines(Stream<String> lines) {
@@ -75,20 +70,16 @@ record ReportText(FleetReport report) {
 
   private String overview(ReportWords words) {
     TextTable table = new TextTable(3);
-    BiConsumer<List<String>, Function<ReportWords.Column, String>> row =
-        (first, cell) ->
-            table.row(
-                Stream.concat(first.stream(), words.columns().stream().map(cell))
-                    .map(Excerpt::line)
-                    .toArray());
-    row.accept(List.of("", "", ""), ReportWords.Column::title);
-    row.accept(List.of("service", "finding", "replicas"), ReportWords.Column::unit);
-    report
-        .apart(false)
-        .forEach(each ->
-            row.accept(
-                List.of(each.name(), ReportWords.finding(each), ReportWords.counts(each)),
-                column -> column.cell().apply(each)));
+    List<ReportWords.Column> columns = words.columns();
+    table.row("", "", "", columns.stream().map(ReportWords.Column::title).map(Excerpt::line));
+    table.row("service", "finding", "replicas", columns.stream().map(ReportWords.Column::unit));
+    for (ServiceReport each : report.apart(false)) {
+      table.row(
+          Excerpt.line(each.name()),
+          ReportWords.finding(each),
+          ReportWords.counts(each),
+          columns.stream().map(column -> column.cell().apply(each)));
+    }
     return table + lines(words.legend().stream());
   }
 }

@@ -8,13 +8,14 @@ import io.productify.optimizer.forecast.sarimax.OrderTrial;
 import io.productify.optimizer.forecast.sarimax.SarimaxOrder;
 import io.productify.optimizer.simulation.service.Trace;
 import io.productify.optimizer.tools.output.TextTable;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,18 +79,18 @@ record OrderReport(String file, Trace trace, OrderTrial trial, List<OrderScore> 
   /** Returns the table and the setting of the best order. */
   String text() {
     TextTable table = new TextTable();
-    List<Object> heading =
-        new ArrayList<>(List.of("  order", "k", "log L", "AIC ", "AICc ", "BIC "));
-    List<Object> persistence = new ArrayList<>(List.of("  persistence", "", "", "", "", ""));
-    mase(trial.persistenceError())
-        .forEach((horizon, error) -> {
-          heading.add("MASE " + horizon);
-          persistence.add(decimal(error, 2));
-        });
-    heading.add("fit ms ");
-    table.row(heading.toArray());
-    scores.stream().limit(top).forEach(score -> table.row(cells(score).toArray()));
-    table.row(persistence.toArray());
+    Map<Integer, Double> persistence = mase(trial.persistenceError());
+    Stream<String> horizons = persistence.keySet().stream().map(horizon -> "MASE " + horizon);
+    table.row("  order", "k", "log L", "AIC ", "AICc ", "BIC ", horizons, "fit ms ");
+    scores.stream().limit(top).forEach(score -> addRow(table, score));
+    table.row(
+        "  persistence",
+        "",
+        "",
+        "",
+        "",
+        "",
+        persistence.values().stream().map(error -> decimal(error, 2)));
     int points = trace.grid().length();
     return "%s: %d points of %d s, %d missing; fitted on the first %d, errors over the last %d; transform %s\n\n"
             .formatted(
@@ -110,25 +111,21 @@ record OrderReport(String file, Trace trace, OrderTrial trial, List<OrderScore> 
             .orElse("no order could be fitted\n");
   }
 
-  private List<Object> cells(OrderScore score) {
+  private void addRow(TextTable table, OrderScore score) {
     String order = (best().equals(Optional.of(score.order())) ? "* " : "  ") + score.order();
-    List<Object> cells = new ArrayList<>();
     if (score.figures().isEmpty()) {
-      cells.add(order + "  " + score.reason());
-      return cells;
+      table.row(order + "  " + score.reason());
+      return;
     }
     OrderScore.Figures figures = score.figures().get();
-    cells.add(order);
-    cells.add(figures.criteria().parameters());
-    cells.add(decimal(figures.criteria().logLikelihood(), 1));
-    for (String criterion : CRITERIA) {
-      cells.add(decimal(value(criterion, figures), 1) + (isLowest(score, criterion) ? "+" : " "));
-    }
-    for (double error : figures.error()) {
-      cells.add(decimal(error, 2));
-    }
-    cells.add(decimal(score.fitNanos() * 1e-6, 1) + (figures.converged() ? " " : "!"));
-    return cells;
+    table.row(
+        order,
+        figures.criteria().parameters(),
+        decimal(figures.criteria().logLikelihood(), 1),
+        CRITERIA.stream()
+            .map(name -> decimal(value(name, figures), 1) + (isLowest(score, name) ? "+" : " ")),
+        Arrays.stream(figures.error()).mapToObj(error -> decimal(error, 2)),
+        decimal(score.fitNanos() * 1e-6, 1) + (figures.converged() ? " " : "!"));
   }
 
   /** Returns errors by horizon. */
