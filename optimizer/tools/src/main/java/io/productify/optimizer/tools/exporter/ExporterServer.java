@@ -1,10 +1,12 @@
 package io.productify.optimizer.tools.exporter;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static io.productify.optimizer.tools.Tool.require;
+
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.tools.output.Json;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -27,7 +29,7 @@ public final class ExporterServer implements Closeable {
   private final Map<ScalingTarget, DemoApp> apps;
   private final Allocation size;
   private final long startNanos = System.nanoTime();
-  private final ObjectMapper json = new ObjectMapper();
+
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
   private final HttpServer server;
 
@@ -79,7 +81,7 @@ public final class ExporterServer implements Closeable {
       if (method.equals("POST")) {
         app.change(parameters, now());
       }
-      String state = json.writeValueAsString(app.state(now())) + "\n";
+      String state = Json.line(app.state(now())) + "\n";
       answer(exchange, 200, "application/json", state);
     } catch (IllegalArgumentException e) {
       answer(exchange, 400, "text/plain; charset=utf-8", e.getMessage() + "\n");
@@ -108,23 +110,18 @@ public final class ExporterServer implements Closeable {
     }
     for (String pair : query.split("&", -1)) {
       int equals = pair.indexOf('=');
-      if (equals < 1) {
-        throw new IllegalArgumentException("parameters must be written name=value, found " + pair);
-      }
+      require(equals >= 1, "parameters must be written name=value, found " + pair);
       String name = decoded(pair.substring(0, equals));
-      if (parameters.put(name, decoded(pair.substring(equals + 1))) != null) {
-        throw new IllegalArgumentException(name + " must be given once");
-      }
+      require(
+          parameters.put(name, decoded(pair.substring(equals + 1))) == null,
+          name + " must be given once");
     }
     return parameters;
   }
 
+  /** The server itself refuses an address with a broken escape. */
   private static String decoded(String text) {
-    try {
-      return URLDecoder.decode(text, StandardCharsets.UTF_8).replaceAll("\\p{Cntrl}", " ");
-    } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException("parameters must be URL-encoded, found " + text, e);
-    }
+    return URLDecoder.decode(text, StandardCharsets.UTF_8).replaceAll("\\p{Cntrl}", " ");
   }
 
   private static void answer(HttpExchange exchange, int status, String type, String body)

@@ -1,5 +1,9 @@
 package io.productify.optimizer.tools.exporter;
 
+import static io.productify.optimizer.tools.Tool.require;
+
+import io.productify.optimizer.tools.Tool;
+
 /**
  * Size of a synthetic load.
  *
@@ -18,22 +22,15 @@ public record LoadShape(
     requireRate("trough", troughRequestsPerSecond);
     requireRate("peak", peakRequestsPerSecond);
     requireRate("burst", burstRequestsPerSecond);
-    if (peakRequestsPerSecond < troughRequestsPerSecond) {
-      throw new IllegalArgumentException(
-          "peak must be at least the trough of "
-              + troughRequestsPerSecond
-              + " requests per second, was "
-              + peakRequestsPerSecond);
-    }
-    if (burstsPerDay < 0 || burstsPerDay > 48) {
-      throw new IllegalArgumentException("bursts per day must be 0 to 48, was " + burstsPerDay);
-    }
+    require(
+        peakRequestsPerSecond >= troughRequestsPerSecond,
+        "peak must be at least the trough of %s requests per second, was %s"
+            .formatted(troughRequestsPerSecond, peakRequestsPerSecond));
+    Tool.requireWithin("bursts per day", burstsPerDay, 0, 48);
   }
 
   private static void requireRate(String name, double value) {
-    if (!(value >= 0 && value <= 1e9)) {
-      throw new IllegalArgumentException(
-          name + " must be 0 to 1e9 requests per second, was " + value);
-    }
+    require(
+        value >= 0 && value <= 1e9, name + " must be 0 to 1e9 requests per second, was " + value);
   }
 }

@@ -96,6 +96,16 @@ record ReportWords(FleetReport report) {
     FleetReport.Totals totals = report.totals();
     FleetReport.Sum saving = totals.saving();
     List<Headline> lines = new ArrayList<>();
+    BiConsumer<Long, String> counted =
+        (count, text) -> {
+          if (count > 0) {
+            lines.add(new Headline(services(count), text));
+          }
+        };
+    counted.accept(report.count(Verdict.TOO_FEW), "lost too many requests for lack of replicas.");
+    counted.accept(
+        report.count(Verdict.NOT_BOUND_BY_CPU),
+        "reached a bottleneck other than CPU. No extra replicas are counted there.");
     lines.add(
         saving.services() == 0
             ? new Headline("No saving", "is proven by this history.")
@@ -121,26 +131,6 @@ record ReportWords(FleetReport report) {
               "replica-hours a week would be run by %s%s."
                   .formatted(
                       services(totals.extra().services()), money(totals.extra().moneyPerMonth()))));
-    }
-    BiConsumer<Long, String> counted =
-        (count, text) -> {
-          if (count > 0) {
-            lines.add(new Headline(services(count), text));
-          }
-        };
-    if (report.count(Verdict.NOT_BOUND_BY_CPU) > 0) {
-      lines.add(
-          0,
-          new Headline(
-              services(report.count(Verdict.NOT_BOUND_BY_CPU)),
-              "reached a bottleneck other than CPU. No extra replicas are counted there."));
-    }
-    if (report.count(Verdict.TOO_FEW) > 0) {
-      lines.add(
-          0,
-          new Headline(
-              services(report.count(Verdict.TOO_FEW)),
-              "lost too many requests for lack of replicas."));
     }
     counted.accept(
         report.count(Verdict.NOT_TO_SCALE), "should not be scaled. No saving is counted there.");

@@ -162,7 +162,8 @@ final class Resampler {
         while (to < points.length && points[to] == points[from]) {
           to++;
         }
-        double mean = mean(rates, from, to);
+        double mean =
+            Arrays.stream(rates, from, to).filter(Double::isFinite).average().orElse(Double.NaN);
         if (!Double.isNaN(mean)) {
           int point = points[from];
           total[point] = Double.isNaN(total[point]) ? mean : total[point] + mean;
@@ -180,18 +181,6 @@ final class Resampler {
         lack(0, first, atFirst);
         lack(last + 1, total.length, atLast);
       }
-    }
-
-    private static double mean(double[] rates, int from, int to) {
-      double sum = 0;
-      int count = 0;
-      for (int i = from; i < to; i++) {
-        if (!Double.isNaN(rates[i])) {
-          sum += rates[i];
-          count++;
-        }
-      }
-      return sum / count;
     }
 
     private void lack(int from, int to, double rate) {

@@ -1,5 +1,7 @@
 package io.productify.optimizer.tools.traces;
 
+import it.unimi.dsi.fastutil.doubles.DoubleArrayList;
+import it.unimi.dsi.fastutil.ints.IntArrayList;
 import it.unimi.dsi.fastutil.ints.IntArrays;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -7,8 +9,10 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The values of a file in its order, each with its time, its series and its place in the file. */
 final class Samples {
@@ -33,11 +37,10 @@ final class Samples {
   private final Map<Name, Integer> ids = new HashMap<>();
   private final List<Name> names = new ArrayList<>();
   private final List<String> warnings = new ArrayList<>();
-  private double[] seconds;
-  private double[] values;
-  private int[] series;
-  private int[] places;
-  private int size;
+  private final DoubleArrayList seconds;
+  private final DoubleArrayList values;
+  private final IntArrayList series;
+  private final IntArrayList places;
   private String times = "";
   private List<String> wanted = List.of();
   private boolean fromCloudWatch;
@@ -49,18 +52,16 @@ final class Samples {
   Samples(String placeName, int expected, int most) {
     this.placeName = placeName;
     this.most = most;
-    seconds = new double[expected];
-    values = new double[expected];
-    series = new int[expected];
-    places = new int[expected];
+    seconds = new DoubleArrayList(expected);
+    values = new DoubleArrayList(expected);
+    series = new IntArrayList(expected);
+    places = new IntArrayList(expected);
   }
 
   /** Removes everything, so that the file can be read again in the same memory. */
   Samples emptied() {
     ids.clear();
-    names.clear();
-    warnings.clear();
-    size = 0;
+    Stream.of(names, warnings, seconds, values, series, places).forEach(List::clear);
     return this;
   }
 
@@ -76,21 +77,16 @@ final class Samples {
 
   /** Adds a value, {@code NaN} if it is missing. */
   void add(Name name, double second, double value, int place) {
-    if (size == most) {
+    if (size() == most) {
       throw tooMany(most);
     }
-    if (size == seconds.length) {
-      int room = Math.min(most, size + size / 2 + 1024);
-      seconds = Arrays.copyOf(seconds, room);
-      values = Arrays.copyOf(values, room);
-      series = Arrays.copyOf(series, room);
-      places = Arrays.copyOf(places, room);
-    }
+
     boolean named = ids.size() < MAX_SERIES || ids.containsKey(name);
-    series[size] = ids.computeIfAbsent(named ? name : new Name(name.column(), List.of()), this::id);
-    seconds[size] = second;
-    values[size] = value;
-    places[size++] = place;
+    series.add(
+        (int) ids.computeIfAbsent(named ? name : new Name(name.column(), List.of()), this::id));
+    seconds.add(second);
+    values.add(value);
+    places.add(place);
   }
 
   private int id(Name name) {
@@ -119,9 +115,10 @@ final class Samples {
   void retime(DoubleBinaryOperator change, String ofTimes) {
     double[] last = new double[names.size()];
     Arrays.fill(last, Double.NaN);
-    for (int i = 0; i < size; i++) {
-      seconds[i] = change.applyAsDouble(seconds[i], last[series[i]]);
-      last[series[i]] = seconds[i];
+    for (int i = 0; i < size(); i++) {
+      int id = series.getInt(i);
+      last[id] = change.applyAsDouble(second(i), last[id]);
+      seconds.set(i, last[id]);
     }
     times = ofTimes;
   }
@@ -157,39 +154,27 @@ final class Samples {
 
   /** Returns the indexes of the chosen values by a part of their name, in the order of time. */
   Map<String, int[]> groupedBy(Function<Name, String> key) {
-    int[] counts = new int[names.size()];
-    for (int i = 0; i < size; i++) {
-      counts[series[i]]++;
+    Map<String, IntArrayList> groups = new LinkedHashMap<>();
+    IntArrayList[] groupOf = new IntArrayList[names.size()];
+    for (Name name : chosen()) {
+      groupOf[Objects.requireNonNull(ids.get(name))] =
+          groups.computeIfAbsent(key.apply(name), any -> new IntArrayList());
     }
-    Map<String, int[]> members = new LinkedHashMap<>();
-    Map<String, List<Integer>> idsOf = new LinkedHashMap<>();
-    chosen().stream()
-        .distinct()
-        .forEach(n -> idsOf.computeIfAbsent(key.apply(n), k -> new ArrayList<>()).add(ids.get(n)));
-    int[][] groupOf = new int[names.size()][];
-    int[][] filledOf = new int[names.size()][];
-    idsOf.forEach((name, group) -> {
-      int[] indexes = new int[group.stream().mapToInt(id -> counts[id]).sum()];
-      int[] filled = {0};
-      for (int id : group) {
-        groupOf[id] = indexes;
-        filledOf[id] = filled;
-      }
-      members.put(name, indexes);
-    });
-    for (int i = 0; i < size; i++) {
-      if (groupOf[series[i]] != null) {
-        groupOf[series[i]][filledOf[series[i]][0]++] = i;
+    for (int i = 0; i < size(); i++) {
+      if (groupOf[series.getInt(i)] != null) {
+        groupOf[series.getInt(i)].add(i);
       }
     }
-    for (int[] indexes : members.values()) {
-      IntArrays.mergeSort(indexes, (one, other) -> Double.compare(seconds[one], seconds[other]));
+    Map<String, int[]> sorted = new LinkedHashMap<>();
+    groups.forEach((name, group) -> sorted.put(name, group.toIntArray()));
+    for (int[] indexes : sorted.values()) {
+      IntArrays.mergeSort(indexes, (one, other) -> Double.compare(second(one), second(other)));
     }
-    return members;
+    return sorted;
   }
 
   int size() {
-    return size;
+    return seconds.size();
   }
 
   int most() {
@@ -197,16 +182,16 @@ final class Samples {
   }
 
   double second(int index) {
-    return seconds[index];
+    return seconds.getDouble(index);
   }
 
   double value(int index) {
-    return values[index];
+    return values.getDouble(index);
   }
 
   /** Returns where a value stands: {@code line 7}. */
   String place(int index) {
-    return placeName + " " + places[index];
+    return placeName + " " + places.getInt(index);
   }
 
   String times() {

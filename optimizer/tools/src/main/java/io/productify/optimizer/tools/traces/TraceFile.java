@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalInt;
 
 /**
  * A recorded load in a file: a table of times and values, the JSON of a metrics store, or the
@@ -71,15 +70,6 @@ public final class TraceFile {
     } catch (IOException e) {
       throw new IllegalArgumentException(name + ": cannot be read: " + e.getMessage());
     }
-  }
-
-  /**
-   * Reads the trace.
-   *
-   * @param stepSeconds between two points; empty for the median distance of two rows
-   */
-  public Trace read(OptionalInt stepSeconds) {
-    return read(TraceOptions.of(stepSeconds)).trace();
   }
 
   /**

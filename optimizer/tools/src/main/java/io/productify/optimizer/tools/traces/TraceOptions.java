@@ -1,7 +1,6 @@
 package io.productify.optimizer.tools.traces;
 
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -32,17 +31,6 @@ public record TraceOptions(
     PER_ROW,
     /** Requests since the start of a process. */
     COUNTER
-  }
-
-  /** Returns the options that say nothing but the step. */
-  public static TraceOptions of(OptionalInt stepSeconds) {
-    return new TraceOptions(
-        stepSeconds,
-        List.of(),
-        ZoneOffset.UTC,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
   }
 
   TraceOptions with(Optional<Character> otherMark, Optional<Boolean> otherOrder) {

@@ -36,7 +36,7 @@ class ExportsTest {
   /** 2026-01-01T00:00:00Z. */
   private static final long START = 1_767_225_600;
 
-  private static final TraceOptions NONE = TraceOptions.of(OptionalInt.empty());
+  static final TraceOptions NONE = options(List.of(), ZoneOffset.UTC, Optional.empty());
 
   private static Reading read(String text, TraceOptions options) {
     byte[] bytes = text.replace('~', '\n').getBytes(StandardCharsets.UTF_8);

@@ -8,6 +8,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +24,10 @@ class TraceFileTest {
   @TempDir private Path directory;
 
   private Trace read(String text, OptionalInt step) throws IOException {
-    return new TraceFile(file(text)).read(step);
+    TraceOptions options =
+        new TraceOptions(
+            step, List.of(), ZoneOffset.UTC, Optional.empty(), Optional.empty(), Optional.empty());
+    return new TraceFile(file(text)).read(options).trace();
   }
 
   private Path file(String text) throws IOException {
@@ -95,7 +101,7 @@ class TraceFileTest {
       })
   void aBadFileIsRefusedWithItsRow(String lines, String message) throws IOException {
     Path file = file(lines.replace("H", HEADER.trim()).replace(';', '\n'));
-    assertThatThrownBy(() -> new TraceFile(file).read(OptionalInt.empty()))
+    assertThatThrownBy(() -> new TraceFile(file).read(ExportsTest.NONE))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(file + ": " + message);
   }
@@ -109,26 +115,26 @@ class TraceFileTest {
     }
     Path file =
         Files.writeString(directory.resolve("trace.csv"), text, StandardCharsets.ISO_8859_1);
-    assertThatThrownBy(() -> new TraceFile(file).read(OptionalInt.empty()))
+    assertThatThrownBy(() -> new TraceFile(file).read(ExportsTest.NONE))
         .hasMessageEndingWith("it is not UTF-8: save it in that encoding");
   }
 
   @Test
   void whatIsNoTextFileIsRefused() throws IOException {
     Path missing = directory.resolve("missing.csv");
-    assertThatThrownBy(() -> new TraceFile(missing).read(OptionalInt.empty()))
+    assertThatThrownBy(() -> new TraceFile(missing).read(ExportsTest.NONE))
         .hasMessage(missing + ": there is no such file");
-    assertThatThrownBy(() -> new TraceFile(directory).read(OptionalInt.empty()))
+    assertThatThrownBy(() -> new TraceFile(directory).read(ExportsTest.NONE))
         .hasMessage(directory + ": is a directory");
     Path binary = directory.resolve("binary");
     Files.write(binary, new byte[100_000]);
-    assertThatThrownBy(() -> new TraceFile(binary).read(OptionalInt.empty()))
+    assertThatThrownBy(() -> new TraceFile(binary).read(ExportsTest.NONE))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(binary + ": ")
         .hasMessageNotContaining("\n");
     Path latin = directory.resolve("latin");
     Files.write(latin, (HEADER + "0,\u00e9\n").getBytes(StandardCharsets.ISO_8859_1));
-    assertThatThrownBy(() -> new TraceFile(latin).read(OptionalInt.empty()))
+    assertThatThrownBy(() -> new TraceFile(latin).read(ExportsTest.NONE))
         .hasMessage(latin + ": line 2: the value must be a number or empty, was \"\u00e9\"");
   }
 }

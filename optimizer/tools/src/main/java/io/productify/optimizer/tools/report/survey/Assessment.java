@@ -13,6 +13,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.reason.LimitAdvice;
 import io.productify.optimizer.simulation.service.Trace;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Chart;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Notes;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Replicas;
@@ -24,7 +25,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -90,15 +90,8 @@ final class Assessment {
     this.whole = whole;
     this.firstPlayed = Math.max(LEARNING_STEPS, whole.length() / 4);
     int played = whole.length() - firstPlayed;
-    this.judged =
-        played < ServiceHistory.DAY
-            ? whole
-            : whole.last(
-                played
-                    - played
-                        % (played < ServiceHistory.WEEK
-                            ? ServiceHistory.DAY
-                            : ServiceHistory.WEEK));
+    int cycle = played < ServiceHistory.WEEK ? ServiceHistory.DAY : ServiceHistory.WEEK;
+    this.judged = played < ServiceHistory.DAY ? whole : whole.last(played - played % cycle);
     this.unit = LoadUnit.of(match.load());
     this.bounds = new LowerBounds(judged, spec, options.selection().scales(match));
     this.terms = new ReplayTerms(whole, judged, spec, options);
@@ -159,13 +152,12 @@ final class Assessment {
 
   /** Returns the row, which has no replay if there is a reason not to scale the service. */
   ServiceReport report(Optional<String> unscalable) {
-    Past past = past();
+    Use use = Use.of(judged.usage(), spec);
+    Verdict verdict = unscalable.isPresent() ? Verdict.NOT_TO_SCALE : Verdict.NOT_REPLAYED;
     return unscalable
-        .map(cause -> ServiceReport.of(match, Verdict.NOT_TO_SCALE, cause))
-        .or(() -> obstacle().map(cause -> ServiceReport.of(match, Verdict.NOT_REPLAYED, cause)))
-        .map(row -> row.with(past, null))
-        .orElseGet(() -> replayed(past))
-        .with(Use.of(judged.usage(), spec));
+        .or(this::obstacle)
+        .map(cause -> ServiceReport.of(match, verdict, cause).with(use, past(), null, Notes.NONE))
+        .orElseGet(() -> replayed(use, past()));
   }
 
   private Past past() {
@@ -191,7 +183,7 @@ final class Assessment {
     String withheld = withheld(past());
     return new Calibration(
         match.workload().map(known -> known.id() + ", ").orElse("") + match.how(),
-        options.on(match.workloads()).platform(),
+        options.platformOf(match.workloads()),
         unit,
         judged.days(),
         capacity.orElse(null),
@@ -224,7 +216,7 @@ final class Assessment {
         .filter(any -> capacity.isEmpty());
   }
 
-  private ServiceReport replayed(Past past) {
+  private ServiceReport replayed(Use use, Past past) {
     // By Little's law, a release whose responses take longer serves as much less.
     double rate = past.provenRate() / past.slowdown();
     double safe = capacity.orElseThrow().safeRate() / past.slowdown();
@@ -252,26 +244,23 @@ final class Assessment {
     Optional<Savings.Saving> likely = savings.likely(atLeast).filter(any -> withheld.isEmpty());
     double saved = atLeast.stated(wasShort(past));
     int skipped = whole.length() - judged.length();
-    double lostPercent =
-        100
-            * judged.sum(step ->
-                Math.max(
-                    0,
-                    load[skipped + step]
-                        - Math.max(limits.min(), proven[step]) * replay.provenRate()))
-            / judged.sum(step -> load[skipped + step]);
-    Platform platform = options.on(match.workloads()).platform();
+    IntToDoubleFunction offered = step -> load[skipped + step];
+    IntToDoubleFunction servable = step -> Math.max(limits.min(), proven[step]) * safe;
+    double lost =
+        judged.sum(step -> Math.max(0, offered.applyAsDouble(step) - servable.applyAsDouble(step)));
+    double lostPercent = 100 * lost / judged.sum(offered);
+    Platform platform = options.platformOf(match.workloads());
     PresentScaling present = new PresentScaling(judged, spec);
     List<String> changes = present.changesBy(limits);
+    double hourlyPrice = options.price().map(price -> price.of(spec)).orElse(Double.NaN);
+    double spent = Math.max(100 - Math.min(MAX_STATED_PERCENT, serviceLevel), lostPercent);
+    String subject = unit == LoadUnit.CORES ? match.name() : match.load().load().text();
     Planned planned =
         new Planned(
             serviceLevel,
             past.replicaHoursPerWeek() - saved,
             saved,
-            options
-                .price()
-                .map(price -> price.of(spec) * saved * WEEKS_PER_MONTH)
-                .orElse(Double.NaN),
+            hourlyPrice * saved * WEEKS_PER_MONTH,
             replicas(atLeast),
             likely.map(saving -> saving.stated(false)).orElse(Double.NaN),
             likely.map(this::replicas).orElse(Replicas.UNKNOWN),
@@ -281,28 +270,17 @@ final class Assessment {
                 .flatMap(any -> likelyCapacity)
                 .map(known -> estimate(known, platform))
                 .orElse(null),
-            Math.max(
-                0,
-                past.goodPercent()
-                    + past.lostPercent()
-                    - Math.max(100 - Math.min(MAX_STATED_PERCENT, serviceLevel), lostPercent)),
-            platform.instruction()
-                + " "
-                + (unit == LoadUnit.CORES ? match.name() : match.load().load().text()),
+            Math.max(0, past.goodPercent() + past.lostPercent() - spent),
+            platform.instruction() + " " + subject,
             changes.stream().map("# %s\n"::formatted).collect(Collectors.joining())
                 + configuration(platform, limits, safe, past.capacityReached()),
             chart(atLeast.counts(), rate));
     Verdict verdict = verdict(past, atLeast, lostPercent);
+    String why = wasShort(past) ? causeOfLosses(present) : present.causeOfSurplus();
+    boolean losesRequests = verdict == Verdict.SERVES_LESS || verdict.isShortage();
+    String advice = losesRequests ? "" : advice(past, planned, savings, platform);
     return ServiceReport.of(match, verdict, "")
-        .with(past, planned)
-        .with(
-            new ServiceReport.Notes(
-                wasShort(past) ? causeOfLosses(present) : present.causeOfSurplus(),
-                doubts(),
-                changes,
-                verdict == Verdict.SERVES_LESS || verdict.isShortage()
-                    ? ""
-                    : advice(past, planned, savings, platform)));
+        .with(use, past, planned, new Notes(why, doubts(), changes, advice));
   }
 
   private ServiceReport.Estimate estimate(LikelyCapacity known, Platform platform) {
@@ -441,25 +419,25 @@ final class Assessment {
 
   private Chart chart(int[] counts, double provenRate) {
     int width = (judged.length() + CHART_POINTS - 1) / CHART_POINTS;
-    Function<IntToDoubleFunction, List<Double>> means =
-        value ->
-            IntStream.range(0, judged.length() / width)
-                .mapToObj(point ->
-                    Precision.round(
-                        IntStream.range(point * width, (point + 1) * width)
-                            .filter(judged::isKnown)
-                            .mapToDouble(value)
-                            .average()
-                            .orElse(Double.NaN),
-                        2))
-                .toList();
+
     return new Chart(
         judged.usage().grid().epochSecondAt(-1),
         width * ServiceHistory.STEP_SECONDS,
-        means.apply(judged::ran),
-        means.apply(step -> counts[step]),
-        means.apply(step -> outcomes.offered(step) / provenRate),
-        means.apply(step ->
-            outcomes.lost(step) > 0 ? 100 * outcomes.lost(step) / outcomes.offered(step) : 0));
+        means(width, judged::ran),
+        means(width, step -> counts[step]),
+        means(width, step -> outcomes.offered(step) / provenRate),
+        means(
+            width,
+            step ->
+                outcomes.lost(step) > 0 ? 100 * outcomes.lost(step) / outcomes.offered(step) : 0));
+  }
+
+  /** Returns the mean of each run of so many steps. */
+  private List<Double> means(int width, IntToDoubleFunction value) {
+    return IntStream.range(0, judged.length() / width)
+        .mapToObj(point -> IntStream.range(point * width, (point + 1) * width))
+        .map(steps -> steps.filter(judged::isKnown).mapToDouble(value).average())
+        .map(mean -> Precision.round(mean.orElse(Double.NaN), 2))
+        .toList();
   }
 }

@@ -46,7 +46,7 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
           "Prometheus has no counter of requests and no workload at %s, the end of the report. Let it scrape your proxy or service, and send a request; optimizer doctor names the sources that it looks for"
               .formatted(end()));
     }
-    FleetSurvey survey = new FleetSurvey(source, options.on(workloads));
+    FleetSurvey survey = new FleetSurvey(source, options.on(options.platformOf(workloads)));
     requireIncluded(workloads);
     List<Match> matches = matches(loads, workloads);
     Set<Workload> loaded =
@@ -90,18 +90,18 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
         ids.size() > 1
             ? "several workloads fit it, such as %s and %s".formatted(ids.get(0), ids.get(1))
             : "no series counts them while it had load";
-    return Optional.of(match)
-        .filter(any -> ids.size() == 1 || (ids.isEmpty() && !target.isCpu()))
-        .map(any -> source.history(match.load(), match.workload(), options.period()))
-        .filter(read -> countsReplicas(match, read))
-        .flatMap(ServiceHistory::of)
-        .map(history -> new Assessment(match, history, spec(match), options).calibration(cpuShare))
-        .orElseGet(() ->
-            Calibration.uncounted(
-                match,
-                options.on(match.workloads()).platform(),
-                cause
-                    + ": name the workload with --namespace and --app, or on Nomad with --job and --group"));
+    Optional<ServiceHistory> history = Optional.empty();
+    if (ids.size() == 1 || (ids.isEmpty() && !target.isCpu())) {
+      UsageHistory read = source.history(match.load(), match.workload(), options.period());
+      history = countsReplicas(match, read) ? ServiceHistory.of(read) : Optional.empty();
+    }
+    return history.isPresent()
+        ? new Assessment(match, history.get(), spec(match), options).calibration(cpuShare)
+        : Calibration.uncounted(
+            match,
+            options.platformOf(match.workloads()),
+            cause
+                + ": name the workload with --namespace and --app, or on Nomad with --job and --group");
   }
 
   /** A single server or reporter may be a load balancer or a collector. */
@@ -206,47 +206,28 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
   /** The loads that one source has for a workload are different requests. */
   private static List<Match> summedBySource(List<Match> same) {
     List<FoundLoad> loads = same.stream().map(Match::load).toList();
-    return same.stream()
-        .filter(match -> !LoadNames.isBehindARouter(match.load(), loads))
-        .collect(
-            Collectors.toMap(
-                match ->
-                    List.of(
-                        match.workload().isPresent()
-                            ? match.load().load().source()
-                            : match.load().id(),
-                        match.load().matchers()),
-                match -> match,
-                Match::plus,
-                LinkedHashMap::new))
-        .values()
-        .stream()
-        .toList();
+    Map<Object, Match> sums = new LinkedHashMap<>();
+    for (Match match : same) {
+      FoundLoad load = match.load();
+      if (!LoadNames.isBehindARouter(load, loads)) {
+        String origin = match.workload().isPresent() ? load.load().source() : load.id();
+        sums.merge(List.of(origin, load.matchers()), match, Match::plus);
+      }
+    }
+    return List.copyOf(sums.values());
   }
 
   private ServiceReport row(
       List<Match> matches, boolean orchestrated, List<Workload> withoutALoad) {
     Optional<Workload> fixed = matches.get(0).workload().filter(each -> !each.kind().isScalable());
     if (fixed.isPresent()) {
-      return ServiceReport.of(matches.get(0), Verdict.NOT_TO_SCALE, Unscalable.ofKind(fixed.get()))
-          .among(matches, null);
+      ServiceReport row =
+          ServiceReport.of(matches.get(0), Verdict.NOT_TO_SCALE, Unscalable.ofKind(fixed.get()));
+      return row.among(SameReplicas.otherLoads(matches, row.load()), null, List.of());
     }
     SameReplicas same = SameReplicas.of(matches, source, options.period());
     ServiceReport report = ofOne(same.ranked(), orchestrated);
-    ServiceReport row =
-        report.among(
-            same.ranked(),
-            matches.stream()
-                .filter(
-                    each -> each.load().isCountedInside() && each.load().id().equals(report.load()))
-                .findFirst()
-                .map(each ->
-                    CountedInside.of(
-                        each.load().load(), same.choice(), options.on(each.workloads()).platform()))
-                .orElse(null));
-    return row.planned() == null
-        ? row
-        : row.with(row.notes().doubting(same.doubts(row, withoutALoad)));
+    return same.completed(report, options, withoutALoad);
   }
 
   /**
@@ -267,9 +248,7 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
       ServiceReport report = orCause(match);
       if (report.planned() != null) {
         return orchestrated && !match.typed() && match.workload().isEmpty()
-            ? report.unconfirmed(
-                "no workload has its name, so its replicas may be those of another row, and it is left out of the sums: add %s, or confirm them with %s"
-                    .formatted(match.option("WORKLOAD"), match.option(Match.OWN_SERIES)))
+            ? unconfirmed(match, report)
             : report;
       }
       if (report.verdict() == Verdict.NOT_TO_SCALE) {
@@ -282,6 +261,14 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
       tried.add(report);
     }
     return Collections.min(tried, Comparator.comparing(ServiceReport::verdict));
+  }
+
+  private static ServiceReport unconfirmed(Match match, ServiceReport report) {
+    String cause =
+        "no workload has its name, so its replicas may be those of another row, and it is left out of the sums: add %s, or confirm them with %s"
+            .formatted(match.option("WORKLOAD"), match.option(Match.OWN_SERIES));
+    return ServiceReport.of(match, Verdict.UNCONFIRMED, cause)
+        .with(report.use(), report.past(), report.planned(), report.notes());
   }
 
   private ServiceReport orCause(Match match) {
@@ -315,22 +302,20 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
               .formatted(match.option("WORKLOAD")));
     }
     Workload.Spec spec = spec(match);
-    UsageHistory known = read;
+
     Optional<String> unscalable =
         Unscalable.of(match, spec, new ServiceHistory(read))
             .filter(any -> !options.selection().scales(match));
-    return ServiceHistory.of(read)
-        .map(history -> new Assessment(match, history, spec, options).report(unscalable))
-        .or(() ->
-            unscalable.map(cause ->
-                ServiceReport.of(match, Verdict.NOT_TO_SCALE, cause).with(Use.of(known, spec))))
-        .orElseGet(() ->
-            ServiceReport.of(
-                    match,
-                    Verdict.NOT_REPLAYED,
-                    match.load().load().isCpu()
-                        ? "Prometheus has neither its requests nor its CPU: let it scrape its proxy, or cAdvisor"
-                        : "its load and its replicas are never known at the same time: try again later")
-                .with(Use.of(known, spec)));
+    Optional<ServiceHistory> history = ServiceHistory.of(read);
+    if (history.isPresent()) {
+      return new Assessment(match, history.get(), spec, options).report(unscalable);
+    }
+    String missing =
+        match.load().load().isCpu()
+            ? "Prometheus has neither its requests nor its CPU: let it scrape its proxy, or cAdvisor"
+            : "its load and its replicas are never known at the same time: try again later";
+    Verdict verdict = unscalable.isPresent() ? Verdict.NOT_TO_SCALE : Verdict.NOT_REPLAYED;
+    return ServiceReport.of(match, verdict, unscalable.orElse(missing))
+        .with(Use.of(read, spec), null, null, ServiceReport.Notes.NONE);
   }
 }

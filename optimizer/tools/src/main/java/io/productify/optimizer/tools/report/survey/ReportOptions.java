@@ -31,8 +31,8 @@ public record ReportOptions(
     Platform platform,
     ZoneId zone) {
 
-  /** Returns these options with the platform of some workloads, if they all have one. */
-  ReportOptions on(List<Workload> workloads) {
+  /** Returns the platform of some workloads if they all have one, and else that of the options. */
+  Platform platformOf(List<Workload> workloads) {
     List<Platform> all =
         workloads.stream()
             .filter(workload -> workload.kind().isScalable())
@@ -44,26 +44,19 @@ public record ReportOptions(
                 })
             .distinct()
             .toList();
+    return all.size() == 1 ? all.getFirst() : platform;
+  }
+
+  ReportOptions on(Platform other) {
     return new ReportOptions(
-        period,
-        selection,
-        serviceLevel,
-        min,
-        startupSeconds,
-        price,
-        all.size() == 1 ? all.get(0) : platform,
-        zone);
+        period, selection, serviceLevel, min, startupSeconds, price, other, zone);
   }
 
   /** Returns the options for all services, without prices. */
-  public static ReportOptions of(TimeGrid period) {
-    return of(period, Platform.KUBERNETES);
-  }
-
   public static ReportOptions of(TimeGrid period, Platform platform) {
     return new ReportOptions(
         period,
-        new Selection(List.of(), List.of(), Map.of()),
+        new Selection(List.of(), List.of(), Map.of(), List.of()),
         OptionalDouble.empty(),
         OptionalInt.empty(),
         OptionalInt.empty(),
@@ -85,10 +78,6 @@ public record ReportOptions(
       List<String> names,
       Map<String, String> matches,
       List<String> included) {
-
-    public Selection(List<String> namespaces, List<String> names, Map<String, String> matches) {
-      this(namespaces, names, matches, List.of());
-    }
 
     boolean scales(Match match) {
       return match.workload().map(Workload::id).filter(included::contains).isPresent();

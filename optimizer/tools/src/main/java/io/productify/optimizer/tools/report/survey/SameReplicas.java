@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The loads of the same replicas, and the choice among them. */
@@ -63,36 +62,55 @@ record SameReplicas(List<Match> matches, LoadChoice choice) {
   }
 
   /**
-   * Returns why the load of a row may not be the whole work of its replicas, or not theirs alone.
+   * Returns a row with its other loads, its way to see an overload, and the doubts about its load.
    *
    * @param withoutALoad the workloads that have only their CPU
    */
-  List<String> doubts(ServiceReport row, List<Workload> withoutALoad) {
-    List<String> doubts = new ArrayList<>();
-    Optional<Match> own =
+  ServiceReport completed(ServiceReport row, ReportOptions options, List<Workload> withoutALoad) {
+    Match own =
         matches.stream()
             .filter(each -> !each.load().load().isCpu() && each.load().id().equals(row.load()))
-            .findFirst();
-    own.filter(each -> each.how().equals(CpuMatcher.HOW))
-        .ifPresent(each ->
-            doubts.add(
-                "only its CPU ties it to this load: confirm that with "
-                    + each.option(row.workload())));
-    if (own.isPresent()
-        && !row.otherLoads().isEmpty()
+            .findFirst()
+            .orElse(null);
+    CountedInside inside =
+        own != null && own.load().isCountedInside()
+            ? CountedInside.of(own.load().load(), choice, options.platformOf(own.workloads()))
+            : null;
+    List<String> others = otherLoads(ranked(), row.load());
+
+    return row.among(
+        others,
+        inside,
+        own != null && row.planned() != null ? doubts(own, others, withoutALoad) : List.of());
+  }
+
+  /** Returns the ids of the loads beside one, without CPU. */
+  static List<String> otherLoads(List<Match> all, String own) {
+    return all.stream()
+        .filter(match -> !match.load().load().isCpu())
+        .map(match -> match.load().id())
+        .filter(id -> !id.equals(own))
+        .toList();
+  }
+
+  /** Returns why a load may not be the whole work of its replicas, or not theirs alone. */
+  private List<String> doubts(Match own, List<String> others, List<Workload> withoutALoad) {
+    List<String> doubts = new ArrayList<>();
+    String workload = own.workload().map(Workload::id).orElse("");
+    if (own.how().equals(CpuMatcher.HOW)) {
+      doubts.add("only its CPU ties it to this load: confirm that with " + own.option(workload));
+    }
+    if (!others.isEmpty()
         && (matches.stream().anyMatch(each -> each.load().isQueue())
             || matches.stream().filter(each -> each.load().isCountedInside()).count() > 1)) {
       doubts.add(
           "it also serves %s, which may be other work and is not replayed"
-              .formatted(String.join(" and ", row.otherLoads())));
+              .formatted(String.join(" and ", others)));
     }
-    if (own.filter(
-            each ->
-                each.load().isCountedByProxy() && !each.load().load().isOfAMesh() && !each.typed())
-        .isPresent()) {
+    if (own.load().isCountedByProxy() && !own.load().load().isOfAMesh() && !own.typed()) {
       withoutALoad.stream()
           .map(Workload::id)
-          .filter(id -> id.startsWith(row.workload() + "-"))
+          .filter(id -> id.startsWith(workload + "-"))
           .findFirst()
           .ifPresent(
               id -> doubts.add(id + " has no load of its own, and may serve a part of this one"));

@@ -235,7 +235,7 @@ public record ServiceReport(
         Notes.NONE);
   }
 
-  ServiceReport with(Use ran) {
+  ServiceReport with(Use ran, @Nullable Past measured, @Nullable Planned replayed, Notes said) {
     return new ServiceReport(
         name,
         load,
@@ -247,72 +247,18 @@ public record ServiceReport(
         unit,
         countedInside,
         ran,
-        past,
-        planned,
-        notes);
-  }
-
-  ServiceReport with(Past measured, @Nullable Planned replayed) {
-    return new ServiceReport(
-        name,
-        load,
-        otherLoads,
-        workload,
-        matched,
-        verdict,
-        cause,
-        unit,
-        countedInside,
-        use,
         measured,
         replayed,
-        notes);
-  }
-
-  ServiceReport with(Notes said) {
-    return new ServiceReport(
-        name,
-        load,
-        otherLoads,
-        workload,
-        matched,
-        verdict,
-        cause,
-        unit,
-        countedInside,
-        use,
-        past,
-        planned,
         said);
   }
 
-  ServiceReport unconfirmed(String why) {
-    return new ServiceReport(
-        name,
-        load,
-        otherLoads,
-        workload,
-        matched,
-        Verdict.UNCONFIRMED,
-        why,
-        unit,
-        countedInside,
-        use,
-        past,
-        planned,
-        notes);
-  }
+  /** Adds what the other loads of the same replicas tell. */
+  ServiceReport among(List<String> others, @Nullable CountedInside inside, List<String> doubts) {
 
-  ServiceReport among(List<Match> all, @Nullable CountedInside inside) {
-    List<String> others =
-        all.stream()
-            .filter(match -> !match.load().load().isCpu())
-            .map(match -> match.load().id())
-            .filter(id -> !id.equals(load))
-            .toList();
+    Notes said = notes.doubting(doubts);
     return new ServiceReport(
         name, load, others, workload, matched, verdict, cause, unit, inside, use, past, planned,
-        notes);
+        said);
   }
 
   /** Returns a figure of the past. */

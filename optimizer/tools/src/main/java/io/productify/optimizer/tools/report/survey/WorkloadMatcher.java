@@ -88,20 +88,12 @@ final class WorkloadMatcher {
       return new Match(load, List.of(), "by the load's own series", true, OptionalInt.empty());
     }
     if (COUNT.matcher(target).matches()) {
-      return new Match(
-          load,
-          List.of(),
-          "a constant count, by --match",
-          true,
-          OptionalInt.of(Integer.parseInt(target)));
+      OptionalInt count = OptionalInt.of(Integer.parseInt(target));
+      return new Match(load, List.of(), "a constant count, by --match", true, count);
     }
     requireAmong("workload", target, workloads.stream().map(Workload::id).toList());
-    return new Match(
-        load,
-        workloads.stream().filter(each -> each.id().equals(target)).toList(),
-        "by --match",
-        true,
-        OptionalInt.empty());
+    List<Workload> named = workloads.stream().filter(each -> each.id().equals(target)).toList();
+    return new Match(load, named, "by --match", true, OptionalInt.empty());
   }
 
   private Optional<Match> byOwners(FoundLoad load) {
@@ -133,13 +125,8 @@ final class WorkloadMatcher {
               .toList();
       if (!found.isEmpty()
           && (rule.how().equals(WITH_NAMESPACE) || !load.load().name().contains("@kubernetes"))) {
-        return Optional.of(
-            new Match(
-                load,
-                found,
-                rule.how() + (dropped.isEmpty() ? "" : ", without " + dropped),
-                false,
-                OptionalInt.empty()));
+        String how = rule.how() + (dropped.isEmpty() ? "" : ", without " + dropped);
+        return Optional.of(new Match(load, found, how, false, OptionalInt.empty()));
       }
     }
     return Optional.empty();

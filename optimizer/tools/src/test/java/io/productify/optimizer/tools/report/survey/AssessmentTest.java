@@ -62,7 +62,7 @@ class AssessmentTest {
             ServiceHistory.of(usage).orElseThrow(),
             new Workload.Spec(
                 minimumOfHpa, Double.NaN, 1, 1, 1, 30, GIB, Double.NaN, Double.NaN, false),
-            ReportOptions.of(PERIOD))
+            ReportOptions.of(PERIOD, Platform.KUBERNETES))
         .report(Optional.empty());
   }
 
@@ -88,7 +88,7 @@ class AssessmentTest {
                 Match.of(load, new Workload(Workload.Kind.DEPLOYMENT, "", "prod", "chat", ""), ""),
                 ServiceHistory.of(usage).orElseThrow(),
                 new Workload.Spec(1, Double.NaN, 1, 1, 1, 300, GIB, Double.NaN, 2, false),
-                ReportOptions.of(PERIOD))
+                ReportOptions.of(PERIOD, Platform.KUBERNETES))
             .report(Optional.empty());
 
     assertThat(report.verdict()).isEqualTo(finding);
@@ -195,7 +195,11 @@ class AssessmentTest {
 
     assertThat(report.verdict()).isEqualTo(verdict);
     assertThat(
-            FleetReport.of(Optional.empty(), ReportOptions.of(PERIOD), 1, List.of(report))
+            FleetReport.of(
+                    Optional.empty(),
+                    ReportOptions.of(PERIOD, Platform.KUBERNETES),
+                    1,
+                    List.of(report))
                 .totals()
                 .extra()
                 .services())

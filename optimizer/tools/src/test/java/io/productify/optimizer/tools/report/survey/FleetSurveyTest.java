@@ -22,6 +22,7 @@ import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Setting;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
+import io.productify.optimizer.view.advice.Platform;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -78,7 +79,7 @@ class FleetSurveyTest {
   }
 
   private static FleetReport fleet(List<Supplier<UsageHistory>> histories) {
-    ReportOptions options = ReportOptions.of(PERIOD);
+    ReportOptions options = ReportOptions.of(PERIOD, Platform.KUBERNETES);
     return FleetReport.of(
         Optional.empty(),
         options,

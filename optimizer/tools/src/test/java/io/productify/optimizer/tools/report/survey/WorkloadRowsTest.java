@@ -12,6 +12,7 @@ import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.simulation.InventedFleet;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
+import io.productify.optimizer.view.advice.Platform;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -117,7 +118,7 @@ class WorkloadRowsTest {
   }
 
   private static Map<String, ServiceReport> rows(Written fleet) {
-    return new FleetSurvey(fleet, ReportOptions.of(PERIOD))
+    return new FleetSurvey(fleet, ReportOptions.of(PERIOD, Platform.KUBERNETES))
         .services().stream()
             .map(Supplier::get)
             .collect(Collectors.toMap(ServiceReport::name, row -> row));
