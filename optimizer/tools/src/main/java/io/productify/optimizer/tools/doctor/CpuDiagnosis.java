@@ -9,6 +9,7 @@ import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.view.advice.Platform;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
 /** Checks the series of a load that is CPU. */
@@ -50,14 +51,12 @@ record CpuDiagnosis(MetricsWindow window, Platform platform) {
   }
 
   private Finding request(double cores, CpuWindow cpu) {
-    return Finding.ok(
-        "request",
-        amount(cores)
-            + cpu.warmCores().stream()
-                .mapToObj(
-                    used -> "; a warm replica uses %d %%".formatted(Math.round(100 * used / cores)))
-                .findAny()
-                .orElse(""));
+    OptionalDouble warm = cpu.warmCores();
+    String use =
+        warm.isEmpty()
+            ? ""
+            : "; a warm replica uses %d %%".formatted(Math.round(100 * warm.getAsDouble() / cores));
+    return Finding.ok("request", amount(cores) + use);
   }
 
   private Finding withoutARequest() {

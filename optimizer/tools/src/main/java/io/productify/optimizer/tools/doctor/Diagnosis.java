@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks one application with the queries that its plans would send. */
 record Diagnosis(
@@ -129,11 +130,10 @@ record Diagnosis(
 
   private Finding noLoad(MetricsReading reading, List<FoundLoad> others) {
     String similar =
-        PrometheusReader.similar(target, others).stream()
-            .map(each -> platform.setting("load", each.load().text()))
-            .distinct()
-            .limit(MAX_SUGGESTIONS)
-            .collect(Collectors.joining(" or "));
+        suggestions(
+            PrometheusReader.similar(target, others).stream()
+                .map(each -> platform.setting("load", each.load().text()))
+                .distinct());
     Search search = reading.search().orElseThrow();
     return Finding.fault(
         "load",
@@ -141,6 +141,11 @@ record Diagnosis(
             .formatted(
                 String.join(", ", search.series()),
                 similar.isEmpty() ? search.remedy() : "Prometheus has a similar name: " + similar));
+  }
+
+  /** Returns the first few of some values that a user could set. */
+  static String suggestions(Stream<String> values) {
+    return values.limit(MAX_SUGGESTIONS).collect(Collectors.joining(" or "));
   }
 
   private Optional<Finding> scrapeInterval(List<FoundLoad> own) {
@@ -162,18 +167,14 @@ record Diagnosis(
     if (own.size() < 2 || !identity.matchers().isEmpty() || !identity.namespace().isEmpty()) {
       return Optional.empty();
     }
-    return Optional.of(
-        Finding.note(
-            "name",
-            "%d applications have it, and their loads add up: set %s to %s"
-                .formatted(
-                    own.size(),
-                    platform.key("load_matchers"),
-                    own.stream()
-                        .map(each -> LabelMatcher.text(each.matchers()))
-                        .filter(text -> !text.isEmpty())
-                        .limit(MAX_SUGGESTIONS)
-                        .collect(Collectors.joining(" or ")))));
+    Stream<String> matchers =
+        own.stream()
+            .map(each -> LabelMatcher.text(each.matchers()))
+            .filter(each -> !each.isEmpty());
+    String text =
+        "%d applications have it, and their loads add up: set %s to %s"
+            .formatted(own.size(), platform.key("load_matchers"), suggestions(matchers));
+    return Optional.of(Finding.note("name", text));
   }
 
   private Finding responseTime(MetricsWindow window) {

@@ -17,7 +17,7 @@ import io.productify.optimizer.view.advice.Platform;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.DoubleStream;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** Tells what a limit would save at the peak of the last day, for a load of requests. */
@@ -49,23 +49,16 @@ record LimitDiagnosis(Diagnosis of) {
         (ofSwarm ? ScalingTarget.of(workload.name(), workload.identity(), "") : workload)
             .cpuOn(of.platform().orchestrator())
             .map(target -> PrometheusReader.reading(of.settings(), target, of.now()).window());
-    UsageHistory day =
-        PrometheusReader.latencies(
-            of.settings(),
-            of.signals(),
-            of.target(),
-            TimeGrid.endingAt(of.now(), LatencyCapacity.STEP_SECONDS, STEPS));
+    TimeGrid steps = TimeGrid.endingAt(of.now(), LatencyCapacity.STEP_SECONDS, STEPS);
+    UsageHistory day = PrometheusReader.latencies(of.settings(), of.signals(), of.target(), steps);
     double load = window.level(Series.REQUEST_RATE).orElse(0.0);
     double running =
         cpu.flatMap(read -> read.level(Series.MEASURED_REPLICAS))
             .orElse(day.at(Usage.RUNNING, STEPS - 1));
-    double peak = highest(load, steps().mapToDouble(step -> day.at(Usage.REQUEST_RATE, step)));
+    double peak = highest(load, step -> day.at(Usage.REQUEST_RATE, step));
     double served =
         highest(
-            load / running,
-            steps()
-                .mapToDouble(
-                    step -> day.at(Usage.REQUEST_RATE, step) / day.at(Usage.RUNNING, step)));
+            load / running, step -> day.at(Usage.REQUEST_RATE, step) / day.at(Usage.RUNNING, step));
     OptionalDouble cpuShare =
         cpu.map(read -> new CpuWindow(read, (int) Math.round(running), 0))
             .map(read -> PresentUse.cpuShare(read, Optional.empty()))
@@ -76,11 +69,10 @@ record LimitDiagnosis(Diagnosis of) {
         .flatMap(advice -> finding(advice, of.platform(), peak, Math.ceil(peak / served - 1e-9)));
   }
 
-  private static IntStream steps() {
-    return IntStream.range(0, STEPS);
-  }
-
-  private static double highest(double present, DoubleStream past) {
-    return past.filter(Double::isFinite).reduce(present, Math::max);
+  private static double highest(double present, IntToDoubleFunction past) {
+    return IntStream.range(0, STEPS)
+        .mapToDouble(past)
+        .filter(Double::isFinite)
+        .reduce(present, Math::max);
   }
 }

@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks which resources the replicas behind a load of requests export, and how busy they are. */
@@ -23,7 +22,6 @@ record ResourceDiagnosis(Diagnosis of) {
 
   private static final String SUBJECT = "resources";
   private static final String MATCHERS = "replica_matchers";
-  private static final int MAX_SUGGESTIONS = 5;
 
   /** A kind that Kubernetes does not have stands for the pods of any. */
   private static final String ANY_KIND = "workload";
@@ -102,11 +100,7 @@ record ResourceDiagnosis(Diagnosis of) {
   }
 
   private Finding none(List<LabelMatcher> names) {
-    String others =
-        names.stream()
-            .limit(MAX_SUGGESTIONS)
-            .map(LabelMatcher::toString)
-            .collect(Collectors.joining(" or "));
+    String others = Diagnosis.suggestions(names.stream().map(LabelMatcher::toString));
     String remedy;
     if (names.isEmpty()) {
       remedy = "let the server export its busy workers, and Prometheus scrape each replica";

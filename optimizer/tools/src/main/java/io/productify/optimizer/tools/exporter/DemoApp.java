@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * An imaginary application. Its load follows a daily shape or is held at a value, and its counters
@@ -91,15 +90,12 @@ final class DemoApp {
 
   private static Series seriesOf(String parameter) {
     List<Series> all = Series.exported();
-    return all.stream()
-        .filter(series -> parameterOf(series).equals(parameter))
-        .findFirst()
-        .orElseThrow(() ->
-            new IllegalArgumentException(
-                "unknown parameter %s; known are app, shape, replicas, %s"
-                    .formatted(
-                        parameter,
-                        all.stream().map(DemoApp::parameterOf).collect(Collectors.joining(", ")))));
+    List<String> known = all.stream().map(DemoApp::parameterOf).toList();
+    require(
+        known.contains(parameter),
+        "unknown parameter %s; known are app, shape, replicas, %s"
+            .formatted(parameter, String.join(", ", known)));
+    return all.get(known.indexOf(parameter));
   }
 
   private static String parameterOf(Series series) {

@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -64,9 +65,7 @@ public final class ExporterServer implements Closeable {
   }
 
   private void metrics(HttpExchange exchange) throws IOException {
-    Map<ScalingTarget, DemoApp.View> views = new LinkedHashMap<>();
-    apps.forEach((target, app) -> views.put(target, app.view(now())));
-    answer(exchange, 200, Exposition.CONTENT_TYPE, new Exposition(views, size).write());
+    answer(exchange, 200, Exposition.CONTENT_TYPE, new Exposition(apps, now()).write(size));
   }
 
   private void load(HttpExchange exchange) throws IOException {
@@ -91,16 +90,9 @@ public final class ExporterServer implements Closeable {
   /** Removes the parameter {@code app} and returns that application; the first if it is absent. */
   private DemoApp app(Map<String, String> parameters) {
     String name = parameters.remove("app");
-    for (DemoApp app : apps.values()) {
-      if (name == null || app.name().equals(name)) {
-        return app;
-      }
-    }
-    throw new IllegalArgumentException(
-        "unknown app "
-            + name
-            + "; known are "
-            + apps.values().stream().map(DemoApp::name).toList());
+    List<String> known = apps.values().stream().map(DemoApp::name).toList();
+    require(name == null || known.contains(name), "unknown app " + name + "; known are " + known);
+    return List.copyOf(apps.values()).get(name == null ? 0 : known.indexOf(name));
   }
 
   private static Map<String, String> parameters(@Nullable String query) {

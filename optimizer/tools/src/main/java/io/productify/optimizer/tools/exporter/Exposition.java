@@ -5,6 +5,7 @@ import io.productify.optimizer.load.MetricNames;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 
@@ -13,20 +14,16 @@ final class Exposition {
 
   static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
-  private final Map<ScalingTarget, DemoApp.View> apps;
-  private final Allocation size;
+  private final Map<ScalingTarget, DemoApp.View> apps = new LinkedHashMap<>();
   private final StringBuilder text = new StringBuilder();
 
-  /**
-   * @param apps state of each application
-   * @param size processor and memory of one allocation
-   */
-  Exposition(Map<ScalingTarget, DemoApp.View> apps, Allocation size) {
-    this.apps = apps;
-    this.size = size;
+  /** Takes the state of each application at a second. */
+  Exposition(Map<ScalingTarget, DemoApp> served, double second) {
+    served.forEach((target, app) -> apps.put(target, app.view(second)));
   }
 
-  String write() {
+  /** Returns all series, for allocations of a size. */
+  String write(Allocation size) {
     Series.allMetrics().forEach(this::metric);
     allocations(MetricNames.ALLOCS_CPU_ALLOCATED, "MHz allocated.", size.cpuMhz());
     allocations(MetricNames.ALLOCS_MEMORY_ALLOCATED, "Bytes allocated.", size.memoryBytes());
@@ -54,13 +51,12 @@ final class Exposition {
 
   private static String allocation(ScalingTarget target, int index) {
     byte[] seed = (target.app() + " " + index).getBytes(StandardCharsets.UTF_8);
-    return label("alloc_id", UUID.nameUUIDFromBytes(seed).toString())
-        + ","
-        + label("job", target.app())
-        + ","
-        + label(MetricNames.TASK_GROUP_LABEL, target.group())
-        + ","
-        + label(MetricNames.TASK_LABEL, target.task());
+    return String.join(
+        ",",
+        label("alloc_id", UUID.nameUUIDFromBytes(seed).toString()),
+        label("job", target.app()),
+        label(MetricNames.TASK_GROUP_LABEL, target.group()),
+        label(MetricNames.TASK_LABEL, target.task()));
   }
 
   private void head(String name, String help, String type) {

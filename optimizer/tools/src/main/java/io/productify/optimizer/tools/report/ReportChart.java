@@ -92,26 +92,18 @@ record ReportChart(Chart chart, ZoneId zone) {
   }
 
   private String days() {
+    long start = chart.startEpochSecond();
     long seconds = (long) points() * chart.stepSeconds();
     long every = Math.max(1, Duration.ofSeconds(seconds).toDays() / MAX_DAY_LABELS);
-    ZonedDateTime first =
-        Instant.ofEpochSecond(chart.startEpochSecond() - 1)
-            .atZone(zone)
-            .truncatedTo(ChronoUnit.DAYS)
-            .plusDays(1);
-    return Stream.iterate(
-            first,
-            day -> day.toEpochSecond() < chart.startEpochSecond() + seconds,
-            day -> day.plusDays(every))
-        .map(day ->
-            "<line x1=\"%1$s%%\" x2=\"%1$s%%\" y2=\"100%%\"/><text x=\"%1$s%%\" y=\"100%%\" dy=\"16\">%2$s</text>"
-                .formatted(
-                    TextTable.decimal(
-                        100.0
-                            * (double) (day.toEpochSecond() - chart.startEpochSecond())
-                            / (double) seconds,
-                        2),
-                    DAY.format(day)))
-        .collect(Collectors.joining());
+    StringBuilder labels = new StringBuilder();
+    ZonedDateTime day =
+        Instant.ofEpochSecond(start - 1).atZone(zone).truncatedTo(ChronoUnit.DAYS).plusDays(1);
+    for (; day.toEpochSecond() < start + seconds; day = day.plusDays(every)) {
+      double x = 100.0 * (double) (day.toEpochSecond() - start) / (double) seconds;
+      labels.append(
+          "<line x1=\"%1$s%%\" x2=\"%1$s%%\" y2=\"100%%\"/><text x=\"%1$s%%\" y=\"100%%\" dy=\"16\">%2$s</text>"
+              .formatted(TextTable.decimal(x, 2), DAY.format(day)));
+    }
+    return labels.toString();
   }
 }

@@ -32,12 +32,7 @@ record ReportPage(FleetReport report) {
         tag("p class=\"dim\"", words.origin())
             + each(words.notices(), notice -> tag("p class=\"notice\"", notice))
             + "<div class=\"sums\">%s</div>"
-                .formatted(
-                    each(
-                        words.headlines(),
-                        line ->
-                            "<p>%s %s</p>"
-                                .formatted(tag("strong", line.figure()), text(line.text()))))
+                .formatted(each(words.headlines(), ReportPage::headline))
             + table(words)
             + each(words.legend(), line -> tag("p class=\"dim\"", line))
             + notToScale();
@@ -56,39 +51,38 @@ record ReportPage(FleetReport report) {
     }
   }
 
+  private static String headline(ReportWords.Headline line) {
+    return "<p>%s %s</p>".formatted(tag("strong", line.figure()), text(line.text()));
+  }
+
   private String table(ReportWords words) {
     List<ReportWords.Column> columns = words.columns();
+    String titles =
+        each(
+            columns,
+            column -> "<th>%s<br>%s</th>".formatted(text(column.title()), text(column.unit())));
     return "<div class=\"scroll\" tabindex=\"0\"><table><thead><tr><th>service</th><th>finding</th><th>replicas</th>%s</tr></thead><tbody>%s</tbody></table></div>"
+        .formatted(titles, eachService((service, id) -> row(service, id, columns)));
+  }
+
+  private static String row(ServiceReport service, String id, List<ReportWords.Column> columns) {
+    String finding = badge(service) + each(ReportWords.notes(service), note -> tag("small", note));
+    String figures = each(columns, column -> tag("td", column.cell().apply(service)));
+    return "<tr><td><a href=\"#%s\">%s</a></td><td>%s</td>%s%s</tr>"
         .formatted(
-            each(
-                columns,
-                column -> "<th>%s<br>%s</th>".formatted(text(column.title()), text(column.unit()))),
-            eachService((service, id) ->
-                "<tr><td><a href=\"#%s\">%s</a></td><td>%s</td>%s%s</tr>"
-                    .formatted(
-                        id,
-                        text(service.name()),
-                        badge(service)
-                            + each(ReportWords.notes(service), note -> tag("small", note)),
-                        tag("td", ReportWords.counts(service)),
-                        each(columns, column -> tag("td", column.cell().apply(service))))));
+            id, text(service.name()), finding, tag("td", ReportWords.counts(service)), figures);
   }
 
   private String notToScale() {
-    return report.apart(true).isEmpty()
-        ? ""
-        : "<section><h2>Do not scale</h2><ul>%s</ul></section>"
-            .formatted(
-                each(
-                    report.apart(true),
-                    service ->
-                        "<li>%s%s: %s</li>"
-                            .formatted(
-                                tag("b", service.name()),
-                                Double.isNaN(service.use().replicas().most())
-                                    ? ""
-                                    : ", " + ReportWords.counts(service),
-                                text(ReportWords.whyNotToScale(service)))));
+    String items = each(report.apart(true), ReportPage::notToScale);
+    return items.isEmpty() ? "" : "<section><h2>Do not scale</h2><ul>" + items + "</ul></section>";
+  }
+
+  private static String notToScale(ServiceReport service) {
+    String counts =
+        Double.isNaN(service.use().replicas().most()) ? "" : ", " + ReportWords.counts(service);
+    return "<li>%s%s: %s</li>"
+        .formatted(tag("b", service.name()), counts, text(ReportWords.whyNotToScale(service)));
   }
 
   private String section(ReportWords words, ServiceReport service, String id) {
@@ -99,32 +93,26 @@ record ReportPage(FleetReport report) {
     Past past = service.past();
     Planned planned = service.planned();
     html.append(service.cause().isEmpty() ? "" : tag("p", service.load() + ": " + service.cause()));
-    html.append(
-        past == null || planned == null
-            ? ""
-            : tag("p", words.finding(service, past, planned))
-                + each(
-                    service.notes().doubts(), doubt -> tag("p class=\"notice\"", "Check: " + doubt))
-                + new ReportChart(planned.chart(), ZoneId.of(report.timeZone()))
-                    .figure(100 - planned.serviceLevel()));
-    if (past != null) {
+    if (past != null && planned != null) {
+      html.append(tag("p", words.finding(service, past, planned)));
       html.append(
-          "<dl>%s</dl>"
-              .formatted(
-                  each(
-                      ReportWords.facts(service, past).entrySet(),
-                      fact -> tag("dt", fact.getKey()) + tag("dd", fact.getValue()))));
+          each(service.notes().doubts(), doubt -> tag("p class=\"notice\"", "Check: " + doubt)));
+      ReportChart chart = new ReportChart(planned.chart(), ZoneId.of(report.timeZone()));
+      html.append(chart.figure(100 - planned.serviceLevel()));
+    }
+    if (past != null) {
+      html.append("<dl>");
+      ReportWords.facts(service, past)
+          .forEach((title, fact) -> html.append(tag("dt", title)).append(tag("dd", fact)));
+      html.append("</dl>");
     }
     if (planned != null) {
-      html.append(
-          service.notes().changedLimits().isEmpty()
-              ? ""
-              : tag("p", String.join(" ", service.notes().changedLimits())));
+      String changes = String.join(" ", service.notes().changedLimits());
+      String policy = each(planned.configuration().lines().toList(), line -> text(line) + "\n");
+      html.append(changes.isEmpty() ? "" : tag("p", changes));
       html.append(
           "<details>%s<pre>%s</pre></details>"
-              .formatted(
-                  tag("summary", planned.instruction()),
-                  each(planned.configuration().lines().toList(), line -> text(line) + "\n")));
+              .formatted(tag("summary", planned.instruction()), policy));
     }
     return html + "</section>\n";
   }

@@ -10,6 +10,7 @@ import io.productify.optimizer.tools.report.survey.ReportOptions;
 import io.productify.optimizer.tools.report.survey.ServiceReport;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
+import io.productify.optimizer.tools.report.survey.ServiceReport.Setting;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -182,12 +183,11 @@ record ReportWords(FleetReport report) {
 
   /** Returns the lines below the finding of a row: its cause, and the doubts about it. */
   static List<String> notes(ServiceReport service) {
-    return Stream.concat(
-            Stream.of(service.notes().why()).filter(why -> !why.isEmpty()),
-            Stream.concat(
-                gpuHours(service).stream(),
-                service.notes().doubts().stream().map("check: "::concat)))
-        .toList();
+    List<String> notes = new ArrayList<>(List.of(service.notes().why()));
+    notes.removeIf(String::isEmpty);
+    gpuHours(service).ifPresent(notes::add);
+    service.notes().doubts().forEach(doubt -> notes.add("check: " + doubt));
+    return notes;
   }
 
   /** Returns the cost of model servers. */
@@ -401,23 +401,18 @@ record ReportWords(FleetReport report) {
           "the last hour's responses took %s times as long as before, so the replay's replicas serve as much less"
               .formatted(TextTable.decimal(past.slowdown(), 1)));
     }
-    facts.put(
-        "Startup time",
-        "%s s (%s)".formatted(past.startupSeconds().value(), past.startupSeconds().origin()));
-    facts.put(
-        "Minimum", "%s (%s)".formatted(past.minReplicas().value(), past.minReplicas().origin()));
+    Setting startup = past.startupSeconds();
+    facts.put("Startup time", "%s s (%s)".formatted(startup.value(), startup.origin()));
+    Setting minimum = past.minReplicas();
+    facts.put("Minimum", "%s (%s)".formatted(minimum.value(), minimum.origin()));
     facts.put(
         "Size",
         Double.isNaN(past.cores()) && Double.isNaN(past.gibibytes())
             ? "unknown, so it has no price"
             : "%s CPU, %s GiB"
                 .formatted(TextTable.four(past.cores()), TextTable.four(past.gibibytes())));
-    facts.put(
-        "Load",
-        service.load()
-            + (service.otherLoads().isEmpty()
-                ? ""
-                : "; not counted again: " + String.join(", ", service.otherLoads())));
+    String others = String.join(", ", service.otherLoads());
+    facts.put("Load", service.load() + (others.isEmpty() ? "" : "; not counted again: " + others));
     if (service.use().openRequests() >= 1) {
       facts.put(
           "Open requests", whole(service.use().openRequests()) + " in a replica at the peaks");

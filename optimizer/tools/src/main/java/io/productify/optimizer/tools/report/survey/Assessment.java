@@ -12,6 +12,7 @@ import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.reason.LimitAdvice;
 import io.productify.optimizer.simulation.service.Trace;
+import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Chart;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Notes;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
@@ -23,7 +24,6 @@ import io.productify.optimizer.view.advice.Platform;
 import io.productify.optimizer.view.advice.PolicyTerms;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
@@ -199,10 +199,8 @@ final class Assessment {
   private Optional<String> obstacle() {
     if (whole.length() - firstPlayed < ServiceHistory.DAY) {
       return Optional.of(
-          String.format(
-              Locale.ROOT,
-              "it has %.1f days of history, and a replay needs 3: try again later, or with an earlier --from",
-              whole.days()));
+          "it has %s days of history, and a replay needs 3: try again later, or with an earlier --from"
+              .formatted(TextTable.decimal(whole.days(), 1)));
     }
     if (2 * judged.steps().count() < judged.length()) {
       return Optional.of(
@@ -301,22 +299,20 @@ final class Assessment {
   /** Returns what a limit would save beyond the proven saving; empty if nothing. */
   private String advice(Past past, Planned planned, Savings savings, Platform platform) {
     double rate = savings.replay().provenRate();
-    return likelyCapacity
-        .flatMap(this::limit)
-        .or(() ->
-            Optional.of(rate)
-                .filter(any -> rate > 0 && unit == LoadUnit.REQUESTS)
-                .map(LimitAdvice::beyond))
-        .filter(any -> signOfALimit(past).isEmpty())
-        .flatMap(advice ->
-            advice.sentence(
-                platform.orchestrator(),
-                Math.min(past.replicaHoursPerWeek(), planned.replicaHoursPerWeek()),
-                past.replicaHoursPerWeek()
-                    - (likelyCapacity.isPresent()
-                        ? planned.likelySavedHoursPerWeek()
-                        : savings.hoursPerWeekAt(advice))))
-        .orElse("");
+    Optional<LimitAdvice> limit = likelyCapacity.flatMap(this::limit);
+    if (limit.isEmpty() && rate > 0 && unit == LoadUnit.REQUESTS) {
+      limit = Optional.of(LimitAdvice.beyond(rate));
+    }
+    if (limit.isEmpty() || !signOfALimit(past).isEmpty()) {
+      return "";
+    }
+    double ran = past.replicaHoursPerWeek();
+    double saved =
+        likelyCapacity.isPresent()
+            ? planned.likelySavedHoursPerWeek()
+            : savings.hoursPerWeekAt(limit.get());
+    double proven = Math.min(ran, planned.replicaHoursPerWeek());
+    return limit.get().sentence(platform.orchestrator(), proven, ran - saved).orElse("");
   }
 
   private boolean wasShort(Past past) {
@@ -331,9 +327,7 @@ final class Assessment {
 
   private List<String> doubts() {
     return Stream.of(
-            bounds
-                .doubt(terms.minimum().value(), match.workload().map(Workload::id).orElse(""))
-                .orElse(""),
+            bounds.doubt(terms.minimum().value(), match.workloadId()).orElse(""),
             coincidence
                 ? "it lost requests at its peak on one day only, while its CPU had room, so a partner may have failed"
                 : "",

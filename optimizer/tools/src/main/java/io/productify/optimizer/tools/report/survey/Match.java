@@ -37,6 +37,11 @@ record Match(
     return workloads.stream().findAny().filter(any -> workloads.size() == 1);
   }
 
+  /** Returns the id of the workload; empty unless exactly one fits. */
+  String workloadId() {
+    return workload().map(Workload::id).orElse("");
+  }
+
   /** Returns a value that is equal for loads whose replicas are the same. */
   Object replicas() {
     return workload()

@@ -2,9 +2,9 @@ package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.UsageHistory.Usage;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
-import java.util.stream.Collectors;
 
 /**
  * The good and the bad requests of a history. Those beyond the usual errors, refusals and aborts
@@ -112,17 +112,12 @@ final class PastOutcomes {
 
   /** Returns the days on which more than a percentage of the requests were lost. */
   long daysLosing(double percent) {
-    return history
+    double[] beyond = new double[Math.ceilDiv(history.length(), ServiceHistory.DAY)];
+    history
         .steps()
-        .boxed()
-        .collect(
-            Collectors.groupingBy(
-                step -> step / ServiceHistory.DAY,
-                Collectors.summingDouble(step -> 100 * lost(step) - percent * offered(step))))
-        .values()
-        .stream()
-        .filter(beyond -> beyond > 0)
-        .count();
+        .forEach(step ->
+            beyond[step / ServiceHistory.DAY] += 100 * lost(step) - percent * offered(step));
+    return Arrays.stream(beyond).filter(ofADay -> ofADay > 0).count();
   }
 
   /** Returns the mean cores of a replica at a lost request; {@code NaN} if they are not known. */

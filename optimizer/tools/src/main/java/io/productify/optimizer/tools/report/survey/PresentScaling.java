@@ -48,13 +48,10 @@ record PresentScaling(ServiceHistory history, Workload.Spec spec) {
 
   private Stream<String> change(String limit, double ofHpa, int percentile, int next) {
     long today = Math.round(ofHpa >= 0 ? ofHpa : history.percentile(percentile, history::ran));
-    return Stream.of(
-            "This policy %s the %s from %s to %d."
-                .formatted(
-                    next > today ? "raises" : "lowers",
-                    limit,
-                    (ofHpa >= 0 ? "the HPA's " + today : "the " + today + " that ran"),
-                    next))
-        .filter(any -> next != today);
+    String verb = next > today ? "raises" : "lowers";
+    String from = ofHpa >= 0 ? "the HPA's " + today : "the " + today + " that ran";
+    return next == today
+        ? Stream.empty()
+        : Stream.of("This policy %s the %s from %s to %d.".formatted(verb, limit, from, next));
   }
 }

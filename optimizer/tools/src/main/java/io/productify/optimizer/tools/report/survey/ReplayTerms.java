@@ -39,13 +39,11 @@ record ReplayTerms(
 
   /** A lack of replicas is mended by the plan, so it lowers no level below the usual one. */
   double serviceLevel(LoadUnit unit) {
-    if (options.serviceLevel().isPresent() || unit != LoadUnit.REQUESTS) {
-      return options
-          .serviceLevel()
-          .orElse(
-              unit == LoadUnit.ITEMS || unit == LoadUnit.TOKENS
-                  ? QUEUE_SERVICE_LEVEL
-                  : USUAL_SERVICE_LEVEL);
+    if (options.serviceLevel().isPresent()) {
+      return options.serviceLevel().getAsDouble();
+    }
+    if (unit != LoadUnit.REQUESTS) {
+      return unit == LoadUnit.CORES ? USUAL_SERVICE_LEVEL : QUEUE_SERVICE_LEVEL;
     }
     PastOutcomes outcomes = new PastOutcomes(judged, unit.proven(judged, USUAL_SERVICE_LEVEL));
     double bad = 100 - outcomes.goodPercent();

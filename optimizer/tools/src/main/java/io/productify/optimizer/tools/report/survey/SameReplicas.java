@@ -96,9 +96,10 @@ record SameReplicas(List<Match> matches, LoadChoice choice) {
   /** Returns why a load may not be the whole work of its replicas, or not theirs alone. */
   private List<String> doubts(Match own, List<String> others, List<Workload> withoutALoad) {
     List<String> doubts = new ArrayList<>();
-    String workload = own.workload().map(Workload::id).orElse("");
+
     if (own.how().equals(CpuMatcher.HOW)) {
-      doubts.add("only its CPU ties it to this load: confirm that with " + own.option(workload));
+      doubts.add(
+          "only its CPU ties it to this load: confirm that with " + own.option(own.workloadId()));
     }
     if (!others.isEmpty()
         && (matches.stream().anyMatch(each -> each.load().isQueue())
@@ -110,7 +111,7 @@ record SameReplicas(List<Match> matches, LoadChoice choice) {
     if (own.load().isCountedByProxy() && !own.load().load().isOfAMesh() && !own.typed()) {
       withoutALoad.stream()
           .map(Workload::id)
-          .filter(id -> id.startsWith(workload + "-"))
+          .filter(id -> id.startsWith(own.workloadId() + "-"))
           .findFirst()
           .ifPresent(
               id -> doubts.add(id + " has no load of its own, and may serve a part of this one"));

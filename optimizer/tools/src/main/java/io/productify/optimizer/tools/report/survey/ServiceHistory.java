@@ -4,6 +4,7 @@ import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.DescriptiveStatistics;
@@ -182,11 +183,15 @@ record ServiceHistory(UsageHistory usage) {
         .evaluate(steps().mapToDouble(value).filter(Double::isFinite).toArray());
   }
 
+  /** Returns the median of a value in some of the steps. */
+  private double medianWhere(IntPredicate counts, IntToDoubleFunction value) {
+    return percentile(50, step -> counts.test(step) ? value.applyAsDouble(step) : Double.NaN);
+  }
+
   /** Returns the median of a value in the steps in which a cause is highest. */
   double atHighest(IntToDoubleFunction cause, IntToDoubleFunction value) {
     double high = percentile(BUSIEST, cause);
-    return percentile(
-        50, step -> cause.applyAsDouble(step) >= high ? value.applyAsDouble(step) : Double.NaN);
+    return medianWhere(step -> cause.applyAsDouble(step) >= high, value);
   }
 
   boolean loadDoubles() {
@@ -210,12 +215,8 @@ record ServiceHistory(UsageHistory usage) {
   /** It leaves out the quieter half, in which health checks shorten the mean. */
   private double secondsBelow(double rate) {
     double median = percentile(50, this::replicaRate);
-    return percentile(
-        50,
-        step ->
-            replicaRate(step) >= median && replicaRate(step) < rate
-                ? responseSeconds(step)
-                : Double.NaN);
+    return medianWhere(
+        step -> replicaRate(step) >= median && replicaRate(step) < rate, this::responseSeconds);
   }
 
   /**
@@ -224,15 +225,11 @@ record ServiceHistory(UsageHistory usage) {
    */
   double slowdown() {
     ServiceHistory hour = last(DAY / 24);
-    double rate = hour.percentile(50, step -> hour.usage.at(Usage.REPLICA_RATE, step));
+    double rate = hour.percentile(50, hour::replicaRate);
     double factor =
         hour.percentile(50, step -> hour.usage.at(Usage.RESPONSE_SECONDS, step))
-            / percentile(
-                50,
-                step ->
-                    usage.at(Usage.REPLICA_RATE, step) >= rate
-                        ? usage.at(Usage.RESPONSE_SECONDS, step)
-                        : Double.NaN);
+            / medianWhere(
+                step -> replicaRate(step) >= rate, step -> usage.at(Usage.RESPONSE_SECONDS, step));
     return factor > 1.1 && Double.isFinite(factor) ? factor : 1;
   }
 

@@ -223,7 +223,7 @@ public record ServiceReport(
         match.name(),
         match.load().load().isCpu() ? NamedLoad.CPU : match.load().id(),
         List.of(),
-        match.workload().map(Workload::id).orElse(""),
+        match.workloadId(),
         verdict == Verdict.NOT_MATCHED ? "" : match.how(),
         verdict,
         cause,

@@ -28,17 +28,16 @@ final class Unscalable {
         (spec.minReplicas() >= 0 && !(spec.maxReplicas() <= spec.minReplicas()))
             || history.isAutoscaled();
     double most = ServiceReport.Use.of(history.usage(), spec).replicas().most();
-    return match
-        .workload()
-        .flatMap(workload ->
-            Optional.of(
-                    spec.onEachNode()
-                        ? "it runs once on each node, as a global service or a system job does"
-                        : autoscaled && (most > 1 || spec.maxReplicas() > 1)
-                            ? ""
-                            : ofConstant(workload, most, match.load().load().isCpu()))
-                .filter(why -> !why.isEmpty())
-                .map(why -> "%s. If it scales, add --include %s".formatted(why, workload.id())));
+    boolean scales = autoscaled && (most > 1 || spec.maxReplicas() > 1);
+    if (match.workload().isEmpty() || (scales && !spec.onEachNode())) {
+      return Optional.empty();
+    }
+    String why =
+        spec.onEachNode()
+            ? "it runs once on each node, as a global service or a system job does"
+            : ofConstant(match.workload().get(), most, match.load().load().isCpu());
+    return Optional.of(why + ". If it scales, add --include " + match.workloadId())
+        .filter(any -> !why.isEmpty());
   }
 
   private static String ofConstant(Workload workload, double most, boolean onlyCpu) {
