@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -194,12 +193,12 @@ public final class Replay {
 
   /** Returns a replay of {@code exact} whose decisions go to the listeners of a running service. */
   public static Replay observed(PlayedTrace played, Setup setup, Committer committer) {
-    return ofExact(played, setup, UnaryOperator.identity(), store -> committer);
+    return ofExact(played, setup, Optional.empty(), store -> committer);
   }
 
   /** Plays a trace to {@code exact} with another forecaster, and without reactive rules. */
   public static Ledger playAlone(PlayedTrace played, Setup setup, Forecaster forecaster) {
-    Replay replay = ofExact(played, setup, own -> forecaster, Installation.Setup::unobserved);
+    Replay replay = ofExact(played, setup, Optional.of(forecaster), Installation.Setup::unobserved);
     IntStream.range(played.first(), played.end()).forEach(replay.agents.getFirst()::play);
     return replay.ledger(0);
   }
@@ -207,13 +206,16 @@ public final class Replay {
   private static Replay ofExact(
       PlayedTrace played,
       Setup setup,
-      UnaryOperator<Forecaster> forecasts,
+      Optional<Forecaster> other,
       Function<StateStore, Committer> committers) {
     PlanRequest.Options options =
         new PlanRequest.Options(played.stepSeconds(), Optional.empty(), Map.of());
-    Autoscaler exact = new TraceInstallation(played, setup).plugin(options, forecasts, committers);
-    return new Replay(
-        played, setup, List.of(new Contender("exact", 0, false, 0, any -> exact)), () -> 0);
+    TraceInstallation installation = new TraceInstallation(played, setup);
+    Function<Replay, Autoscaler> exact =
+        replay ->
+            installation.plugin(
+                options, own -> other.orElseGet(() -> replay.shared(own)), committers);
+    return new Replay(played, setup, List.of(new Contender("exact", 0, false, 0, exact)), () -> 0);
   }
 
   /** Returns the optimizer of a contender that is an engine. */
