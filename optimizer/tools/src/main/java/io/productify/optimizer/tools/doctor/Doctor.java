@@ -140,9 +140,9 @@ public final class Doctor extends Tool {
             .filter(settings.series().sources()::mayCountErrors)
             .isPresent(),
         "--replica-matchers needs a --load of requests that counts errors");
+    String typed = replicaMatchers;
     return Optional.of(
-        (String)
-            named("--replica-matchers ", () -> Parameter.REPLICA_MATCHERS.accept(replicaMatchers)));
+        (String) named("--replica-matchers ", () -> Parameter.REPLICA_MATCHERS.accept(typed)));
   }
 
   private int list(List<FoundLoad> loads, PrometheusSettings settings, Platform platform) {
