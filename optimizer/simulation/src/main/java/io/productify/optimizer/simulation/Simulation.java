@@ -51,7 +51,7 @@ public final class Simulation {
     now += stepSeconds;
     installation
         .flatMap(parts -> parts.scrapes().cpu())
-        .ifPresent(cpu -> cpu.count(service.cpu(), cluster.starting(), died > 0, now));
+        .ifPresent(cpu -> cpu.pods().count(service.cpu(), cluster.starting(), died > 0, now));
     return new Step(
         begin,
         stepSeconds,
@@ -60,6 +60,16 @@ public final class Simulation {
         change,
         traffic,
         installation.flatMap(Installation::decision));
+  }
+
+  /** Plays for some seconds under an agent. */
+  Timeline play(Agent agent, long seconds) {
+    long end = now + seconds;
+    Timeline timeline = new Timeline();
+    while (now < end) {
+      timeline.add(step(agent));
+    }
+    return timeline;
   }
 
   /** Tells whether the orchestrator has refused an order in the last step. */

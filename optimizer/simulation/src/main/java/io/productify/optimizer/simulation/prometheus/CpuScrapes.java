@@ -1,15 +1,17 @@
 package io.productify.optimizer.simulation.prometheus;
 
 import io.productify.optimizer.load.TimeGrid;
-import io.productify.optimizer.simulation.prometheus.Pods.Seen;
 import io.productify.optimizer.simulation.prometheus.QueryResults.Result;
 import io.productify.optimizer.simulation.service.CpuProfile;
+import io.productify.optimizer.simulation.service.Pods;
+import io.productify.optimizer.simulation.service.Pods.Seen;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ObjDoubleConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Stream;
@@ -63,14 +65,8 @@ public final class CpuScrapes {
     this.pods = new Pods(setup.profile, nomad ? 0 : LINGER_SECONDS);
   }
 
-  /**
-   * Takes the use of a step that has ended.
-   *
-   * @param crashed whether the replicas that have gone in it were killed, and not removed
-   */
-  public void count(
-      List<CpuProfile.Use> uses, int startingReplicas, boolean crashed, long epochSecond) {
-    pods.count(uses, startingReplicas, crashed, epochSecond);
+  public Pods pods() {
+    return pods;
   }
 
   Sample sample(long now, double measuredShare, double size, double memoryShare) {
@@ -95,23 +91,14 @@ public final class CpuScrapes {
               .toList();
       List<CpuProfile.Use> measured =
           all.stream().map(Seen::use).filter(use -> use.cores() >= 0).toList();
-      Map.of(
-              "cpu use",
-              measured.stream().mapToDouble(CpuProfile.Use::cores).sum(),
-              "cpu measured",
-              (double) measured.size(),
-              "cpu ready",
-              tellsReadiness()
-                  ? (double) all.stream().filter(one -> one.ready() == 1).count()
-                  : Double.NaN,
-              "cpu warm",
-              measured.stream()
-                  .filter(use -> isWarm(use, at))
-                  .mapToDouble(CpuProfile.Use::cores)
-                  .average()
-                  .orElse(Double.NaN))
-          .forEach(
-              (query, value) -> sum(query, own).set(at, measured.isEmpty() ? Double.NaN : value));
+      ObjDoubleConsumer<String> set =
+          (query, value) -> sum(query, own).set(at, measured.isEmpty() ? Double.NaN : value);
+      long ready = all.stream().filter(one -> one.ready() == 1).count();
+      Stream<CpuProfile.Use> warm = measured.stream().filter(use -> isWarm(use, at));
+      set.accept("cpu use", measured.stream().mapToDouble(CpuProfile.Use::cores).sum());
+      set.accept("cpu measured", measured.size());
+      set.accept("cpu ready", tellsReadiness() ? (double) ready : Double.NaN);
+      set.accept("cpu warm", warm.mapToDouble(CpuProfile.Use::cores).average().orElse(Double.NaN));
     }
   }
 
@@ -128,7 +115,7 @@ public final class CpuScrapes {
   List<Result> of(NamedQuery query) {
     TimeSeries series = sum(query.name(), query.text().contains("cluster=\"" + Pods.OWN_CLUSTER));
     int span = query.span();
-    return List.of(new Result(Map.of(), at -> series.mean(at, span)));
+    return QueryResults.one(at -> series.mean(at, span));
   }
 
   /** Returns the series of each replica that a query has within a grid. */

@@ -1,15 +1,16 @@
 package io.productify.optimizer.simulation.prometheus;
 
+import static io.productify.optimizer.simulation.prometheus.QueryResults.one;
+
+import io.productify.optimizer.simulation.prometheus.QueryResults.Result;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongToDoubleFunction;
 
 /** The results of the queries about the tokens and the batches of model servers. */
 record ModelResults(Scrapes scrapes) {
 
-  /** Returns the result of a query; empty if it is about something else. */
-  Optional<List<QueryResults.Result>> of(NamedQuery query) {
+  /** Answers any other query as for a service. */
+  List<Result> of(NamedQuery query) {
     int span = query.span();
     TimeSeries prompt = series("prompt tokens");
     TimeSeries cached = series("cached tokens");
@@ -48,19 +49,11 @@ record ModelResults(Scrapes scrapes) {
       case "model WAITING_REQUESTS" -> one(series("waiting")::at);
       case "model MOST_RUNNING" -> one(series("most running")::at);
       case "model USED_CACHE" -> one(series("used cache")::at);
-      default -> Optional.empty();
+      default -> new QueryResults(scrapes).ofService(query);
     };
   }
 
   private TimeSeries series(String name) {
-    return scrapes.exported().entrySet().stream()
-        .filter(each -> each.getKey().query().equals(name))
-        .map(Map.Entry::getValue)
-        .findAny()
-        .orElseThrow();
-  }
-
-  private static Optional<List<QueryResults.Result>> one(LongToDoubleFunction value) {
-    return Optional.of(List.of(new QueryResults.Result(Map.of(), value)));
+    return scrapes.exported(name).findAny().orElseThrow().getValue();
   }
 }

@@ -51,18 +51,16 @@ record QueryResults(Scrapes scrapes) {
     if (query.name().startsWith("cpu ") || query.text().contains("container_cpu_usage")) {
       return scrapes.cpu().map(cpu -> cpu.of(query)).orElse(List.of());
     }
-    return scrapes
-        .setup()
-        .queue()
-        .flatMap(any ->
-            new QueueResults(
-                    scrapes.ofEachProxy(REQUESTS).findFirst().orElseThrow(), scrapes.exported())
-                .of(query))
-        .or(() -> scrapes.setup().model().flatMap(any -> new ModelResults(scrapes).of(query)))
-        .orElseGet(() -> ofService(query));
+    if (scrapes.setup().queue().isPresent()) {
+      return new QueueResults(scrapes).of(query);
+    }
+    return scrapes.setup().model().isPresent()
+        ? new ModelResults(scrapes).of(query)
+        : ofService(query);
   }
 
-  private List<Result> ofService(NamedQuery query) {
+  /** Returns the result of a query that is not special to CPU, a queue or a model. */
+  List<Result> ofService(NamedQuery query) {
     int span = query.span();
     return switch (query.name()) {
       // Traefik's router, by the label service.
@@ -85,7 +83,7 @@ record QueryResults(Scrapes scrapes) {
           one(at ->
               scrapes.rate(Scrapes.NOT_FOUND, at, span) > 0 ? Traffic.NO_WORK_SECONDS : Double.NaN);
       case "unanswered share" -> one(at -> unansweredShare(at, span));
-      case "response time" -> one(at -> perRequest(SECONDS, at, span));
+      case "response time", "response seconds" -> one(at -> perRequest(SECONDS, at, span));
       case "pfy_response_time_seconds_sum" -> one(at -> scrapes.rate(SECONDS, at, span));
       case "pfy_executor_queue_waiting" ->
           one(at -> scrapes.has(Gauge.WAITING) ? gauge(Gauge.WAITING, at) : Double.NaN);
@@ -115,7 +113,6 @@ record QueryResults(Scrapes scrapes) {
       case "replica rate" -> one(at -> scrapes.rate(REQUESTS, at, span) / meanReplicas(at, span));
       case "running" -> one(at -> meanReplicas(at, span));
       case "failed share" -> one(at -> perRequest(FAILED, at, span));
-      case "response seconds" -> one(at -> perRequest(SECONDS, at, span));
       case "latency seconds" ->
           one(quantile(query.number("histogram_quantile\\(([\\d.]+)"), span, true));
       case "latency buckets" -> buckets(counter -> at -> scrapes.rate(counter, at, span));
@@ -131,7 +128,7 @@ record QueryResults(Scrapes scrapes) {
     };
   }
 
-  private static List<Result> one(LongToDoubleFunction value) {
+  static List<Result> one(LongToDoubleFunction value) {
     return List.of(new Result(Map.of(), value));
   }
 
@@ -256,10 +253,7 @@ record QueryResults(Scrapes scrapes) {
     long seconds = (long) query.number("\\[(\\d+)s:");
     long step = (long) query.number(":(\\d+)s]");
     return at -> {
-      long points =
-          LongStream.iterate(at - at % step, point -> point >= at - seconds, point -> point - step)
-              .filter(point -> serving(point) >= ordered)
-              .count();
+      long points = subquery(at, seconds, step).filter(point -> serving(point) >= ordered).count();
       return points == 0 ? Double.NaN : (double) points;
     };
   }
@@ -278,16 +272,20 @@ record QueryResults(Scrapes scrapes) {
   }
 
   private double meanReplicas(long at, int span) {
-    int step = span / 5;
-    return LongStream.iterate(at - at % step, point -> point >= at - span, point -> point - step)
-        .mapToDouble(this::serving)
-        .filter(Double::isFinite)
-        .average()
-        .stream()
-        .filter(mean -> mean > 1)
-        .findAny()
-        .orElseGet(
-            () -> scrapes.gauge(Gauge.ALLOCATIONS).range(at, span).average().orElse(Double.NaN));
+    double mean =
+        subquery(at, span, span / 5)
+            .mapToDouble(this::serving)
+            .filter(Double::isFinite)
+            .average()
+            .orElse(Double.NaN);
+    return mean > 1
+        ? mean
+        : scrapes.gauge(Gauge.ALLOCATIONS).range(at, span).average().orElse(Double.NaN);
+  }
+
+  /** Returns the times at which a subquery is evaluated, the newest first. */
+  private static LongStream subquery(long at, long span, long step) {
+    return LongStream.iterate(at - at % step, point -> point >= at - span, point -> point - step);
   }
 
   private List<Result> buckets(IntFunction<LongToDoubleFunction> rate) {

@@ -1,41 +1,37 @@
 package io.productify.optimizer.simulation.prometheus;
 
-import io.productify.optimizer.simulation.service.Exported;
+import static io.productify.optimizer.simulation.prometheus.QueryResults.one;
+
+import io.productify.optimizer.simulation.prometheus.QueryResults.Result;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.LongToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 
-/**
- * The results of the queries about a queue.
- *
- * @param arrived the sum of the items that have come
- * @param exported the samples of each series of the broker
- */
-record QueueResults(TimeSeries arrived, Map<Exported, TimeSeries> exported) {
+/** The results of the queries about a queue. Its arrivals are the requests of the one proxy. */
+record QueueResults(Scrapes scrapes) {
 
-  /** Returns the result of a query; empty if it is about something else. */
-  Optional<List<QueryResults.Result>> of(NamedQuery query) {
+  /** Answers any other query as for a service. */
+  List<Result> of(NamedQuery query) {
+    TimeSeries arrived = scrapes.ofEachProxy(Scrapes.REQUESTS).findFirst().orElseThrow();
     int fresh = query.span();
     int span = (int) query.number("offset (\\d+)s");
     return switch (query.name()) {
       case "convention 0" -> one(arrived::at);
-      case "convention 1" -> Optional.of(List.of());
+      case "convention 1" -> List.of();
       case "pfy_total_requests", "rabbitmq_queue_messages", "kafka_consumergroup_lag" ->
           one(at -> Math.rint(arrived.last(at, fresh) - arrived.last(at - span, fresh)) / span);
       case "finished" -> one(at -> finished(at, span));
       case "response seconds" ->
           one(at -> 1000 * sum("queue_backlog", one -> one.mean(at, span)) / finished(at, span));
-      default ->
-          Optional.of(
-                  exported.entrySet().stream()
-                      .filter(series -> series.getKey().query().equals(query.name()))
-                      .map(series ->
-                          new QueryResults.Result(
-                              series.getKey().labels(), at -> series.getValue().last(at, fresh)))
-                      .toList())
-              .filter(results -> !results.isEmpty());
+      default -> {
+        List<Result> ofBroker =
+            scrapes
+                .exported(query.name())
+                .map(series ->
+                    new Result(series.getKey().labels(), at -> series.getValue().last(at, fresh)))
+                .toList();
+        yield ofBroker.isEmpty() ? new QueryResults(scrapes).ofService(query) : ofBroker;
+      }
     };
   }
 
@@ -47,14 +43,6 @@ record QueueResults(TimeSeries arrived, Map<Exported, TimeSeries> exported) {
   }
 
   private double sum(String name, ToDoubleFunction<TimeSeries> value) {
-    return exported.entrySet().stream()
-        .filter(series -> series.getKey().query().equals(name))
-        .map(Map.Entry::getValue)
-        .mapToDouble(value)
-        .sum();
-  }
-
-  private static Optional<List<QueryResults.Result>> one(LongToDoubleFunction value) {
-    return Optional.of(List.of(new QueryResults.Result(Map.of(), value)));
+    return scrapes.exported(name).map(Map.Entry::getValue).mapToDouble(value).sum();
   }
 }

@@ -178,15 +178,7 @@ public final class Scrapes {
               snapshot,
               totals.clone(),
               exported.keySet().stream().mapToDouble(one -> one.value().getAsDouble()).toArray(),
-              cpu.map(own ->
-                  own.sample(
-                      now,
-                      1
-                          - Math.min(
-                              1,
-                              events.amount(Fault.LOST_SCRAPES, now).orElse(0) / counters.length),
-                      events.amount(Fault.RESIZE, now - 1).orElse(1),
-                      vitals.memoryShare()))));
+              cpu.map(own -> sample(own, now))));
       countedSeconds = 0;
       if (setup.coarse()) {
         Arrays.fill(totals, 0);
@@ -198,6 +190,13 @@ public final class Scrapes {
     while (!underWay.isEmpty() && underWay.element().snapshot().epochSecond() + delay <= now) {
       store(underWay.remove());
     }
+  }
+
+  private CpuScrapes.Sample sample(CpuScrapes of, long now) {
+    double lostShare =
+        Math.min(1, events.amount(Fault.LOST_SCRAPES, now).orElse(0) / counters.length);
+    double size = events.amount(Fault.RESIZE, now - 1).orElse(1);
+    return of.sample(now, 1 - lostShare, size, vitals.memoryShare());
   }
 
   private void store(Scrape scrape) {
@@ -241,8 +240,9 @@ public final class Scrapes {
     return setup;
   }
 
-  Map<Exported, TimeSeries> exported() {
-    return exported;
+  /** Returns the series of a broker or a model server that have a name. */
+  Stream<Map.Entry<Exported, TimeSeries>> exported(String name) {
+    return exported.entrySet().stream().filter(series -> series.getKey().query().equals(name));
   }
 
   double[] bounds() {

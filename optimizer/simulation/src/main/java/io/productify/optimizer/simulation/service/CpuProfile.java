@@ -8,18 +8,18 @@ package io.productify.optimizer.simulation.service;
 public final class CpuProfile {
 
   private double perWorker = 0.5;
-  private double idle;
+  double idle;
   private double request = 2;
   private double limit = 2;
-  private double burn;
+  double burn;
   private double sidecarShare;
   private double sidecarLimit;
   private boolean tellsReadiness = true;
-  private int drainSeconds;
-  private boolean keepsNames;
-  private boolean hasEvicted;
-  private int namesakes;
-  private double namesakeCores;
+  int drainSeconds;
+  boolean keepsNames;
+  boolean hasEvicted;
+  int namesakes;
+  double namesakeCores;
 
   /** The use of a replica that serves. */
   public record Use(double readyAt, double main, double sidecar) {
@@ -88,30 +88,6 @@ public final class CpuProfile {
     return this;
   }
 
-  public int namesakes() {
-    return namesakes;
-  }
-
-  public double namesakeCores() {
-    return namesakeCores;
-  }
-
-  public int drainSeconds() {
-    return drainSeconds;
-  }
-
-  public boolean keepsNames() {
-    return keepsNames;
-  }
-
-  public boolean hasEvicted() {
-    return hasEvicted;
-  }
-
-  public double idleCores() {
-    return idle;
-  }
-
   public CpuProfile withoutReadiness() {
     tellsReadiness = false;
     return this;
@@ -136,10 +112,6 @@ public final class CpuProfile {
 
   public double limit() {
     return limit;
-  }
-
-  public double burn() {
-    return burn;
   }
 
   /** Returns 0 without a sidecar. */

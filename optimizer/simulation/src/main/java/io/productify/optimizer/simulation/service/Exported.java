@@ -8,4 +8,9 @@ import java.util.function.DoubleSupplier;
  *
  * @param query the name by which the results of queries find it
  */
-public record Exported(String query, Map<String, String> labels, DoubleSupplier value) {}
+public record Exported(String query, Map<String, String> labels, DoubleSupplier value) {
+
+  Exported(String query, DoubleSupplier value) {
+    this(query, Map.of(), value);
+  }
+}

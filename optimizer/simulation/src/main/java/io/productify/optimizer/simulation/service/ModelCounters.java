@@ -1,6 +1,7 @@
 package io.productify.optimizer.simulation.service;
 
 import java.util.Arrays;
+import java.util.stream.Stream;
 
 /**
  * The counters of all servers of a model, and the first tokens that their clients saw in a step.
@@ -41,7 +42,6 @@ final class ModelCounters {
       within[i] += seconds <= BOUNDS[i] ? 1 : 0;
     }
     promptTokens += computedTokens;
-
     generatedTokens++;
   }
 
@@ -88,35 +88,16 @@ final class ModelCounters {
     return traffic;
   }
 
-  double arrivals() {
-    return arrivals;
-  }
-
-  double promptTokens() {
-    return promptTokens;
-  }
-
-  double cachedTokens() {
-    return cachedTokens;
-  }
-
-  double warmCachedTokens() {
-    return warmCachedTokens;
-  }
-
-  double warmPromptTokens() {
-    return warmPromptTokens;
-  }
-
-  double generatedTokens() {
-    return generatedTokens;
-  }
-
-  double gaps() {
-    return gaps;
-  }
-
-  double gapSeconds() {
-    return gapSeconds;
+  /** Returns the series of the totals since the start. */
+  Stream<Exported> exported() {
+    return Stream.of(
+        new Exported("arrivals", () -> arrivals),
+        new Exported("prompt tokens", () -> promptTokens),
+        new Exported("cached tokens", () -> cachedTokens),
+        new Exported("warm cached tokens", () -> warmCachedTokens),
+        new Exported("warm prompt tokens", () -> warmPromptTokens),
+        new Exported("generated tokens", () -> generatedTokens),
+        new Exported("gaps", () -> gaps),
+        new Exported("gap seconds", () -> gapSeconds));
   }
 }

@@ -22,6 +22,9 @@ public final class ModelProfile {
   private static final double COMPUTED_SECONDS = 22.2e-6;
   private static final double CACHED_SECONDS = 31.6e-9;
 
+  /** The time of an iteration on the small GPU, as a multiple of that on an H200. */
+  private static final double SLOWDOWN = 10;
+
   /** The size of that cache, in tokens. */
   static final int CACHE_TOKENS = 945_029;
 
@@ -36,7 +39,6 @@ public final class ModelProfile {
   /** The tokens of a request. */
   public record Lengths(int prompt, int answer) {}
 
-  double slowdown = 10;
   int slots = USUAL_SLOTS;
   List<Lengths> lengths = logNormal(1150, 210, 0.7);
   double cachedShare;
@@ -60,12 +62,6 @@ public final class ModelProfile {
                 (int) Math.ceil(answer * factors.draw(random))))
         .limit(DRAWN_LENGTHS)
         .toList();
-  }
-
-  /** Sets the time of an iteration, as a multiple of that on an H200. */
-  public ModelProfile slowdown(double factor) {
-    slowdown = factor;
-    return this;
   }
 
   /** Sets the requests that a replica runs at once. */
@@ -108,7 +104,7 @@ public final class ModelProfile {
   }
 
   double iterationSeconds(int computedTokens, long cachedTokens) {
-    return slowdown
+    return SLOWDOWN
         * (FIXED_SECONDS
             + COMPUTED_SECONDS * computedTokens
             + CACHED_SECONDS * (double) cachedTokens);
@@ -124,7 +120,7 @@ public final class ModelProfile {
                     + FIXED_SECONDS * each.answer / slots)
             .average()
             .orElseThrow();
-    return 1 / (slowdown * seconds);
+    return 1 / (SLOWDOWN * seconds);
   }
 
   @Override

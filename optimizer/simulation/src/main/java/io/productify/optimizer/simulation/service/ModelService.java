@@ -1,22 +1,22 @@
 package io.productify.optimizer.simulation.service;
 
+import static io.productify.optimizer.simulation.service.Quantiles.GAPS;
+
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ModelProfile.Lengths;
 import io.productify.optimizer.view.baseline.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.LongToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * Plays every request to the servers of a language model. A request is lost if its first token is
  * late, or if its client gives up. A replica that is removed ends its responses first.
  */
 public final class ModelService implements SimulatedService {
-
-  private static final Quantiles GAPS = new Quantiles(share -> -StrictMath.log(1 - share));
 
   private final ModelProfile profile;
   private final long seed;
@@ -107,25 +107,15 @@ public final class ModelService implements SimulatedService {
 
   /** Returns the series of all replicas together, beside those of their first tokens. */
   public List<Exported> exported() {
-    return List.of(
-        new Exported("arrivals", Map.of(), counters::arrivals),
-        new Exported("prompt tokens", Map.of(), counters::promptTokens),
-        new Exported("cached tokens", Map.of(), counters::cachedTokens),
-        new Exported("warm cached tokens", Map.of(), counters::warmCachedTokens),
-        new Exported("warm prompt tokens", Map.of(), counters::warmPromptTokens),
-        new Exported("generated tokens", Map.of(), counters::generatedTokens),
-        new Exported("gaps", Map.of(), counters::gaps),
-        new Exported("gap seconds", Map.of(), counters::gapSeconds),
-        new Exported(
-            "waiting", Map.of(), () -> serving.stream().mapToInt(ModelReplica::waiting).sum()),
-        new Exported(
-            "most running",
-            Map.of(),
-            () -> serving.stream().mapToInt(ModelReplica::running).max().orElse(0)),
-        new Exported(
-            "used cache",
-            Map.of(),
-            () -> serving.stream().mapToDouble(ModelReplica::usedCache).sum()));
+    Stream<Exported> gauges =
+        Stream.of(
+            new Exported("waiting", () -> serving.stream().mapToInt(ModelReplica::waiting).sum()),
+            new Exported(
+                "most running",
+                () -> serving.stream().mapToInt(ModelReplica::running).max().orElse(0)),
+            new Exported(
+                "used cache", () -> serving.stream().mapToDouble(ModelReplica::usedCache).sum()));
+    return Stream.concat(counters.exported(), gauges).toList();
   }
 
   /** A reactive autoscaler sees the running and the waiting requests, as a share of the slots. */

@@ -6,6 +6,7 @@ import io.productify.optimizer.load.UsageHistory.Usage;
 import io.productify.optimizer.view.baseline.Autoscaler;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /**
  * A recorded load, of which the last part is played step by step and the rest is known history.
@@ -126,10 +127,8 @@ public final class PlayedTrace {
    * step.
    */
   public double fewestReplicaHours() {
-    double replicaSteps = 0;
-    for (int step = first; step < end(); step++) {
-      replicaSteps += Math.max(1, needed(step));
-    }
+    double replicaSteps =
+        IntStream.range(first, end()).mapToDouble(step -> Math.max(1, needed(step))).sum();
     return replicaSteps * stepSeconds() / 3600;
   }
 

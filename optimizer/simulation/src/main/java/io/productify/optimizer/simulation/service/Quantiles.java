@@ -13,6 +13,9 @@ final class Quantiles {
 
   private static final int SIZE = 4096;
 
+  /** The times between Poisson arrivals. */
+  static final Quantiles GAPS = new Quantiles(share -> -StrictMath.log(1 - share));
+
   private final double[] values = new double[SIZE];
 
   /**

@@ -222,19 +222,17 @@ public final class QueueService implements SimulatedService {
     if (!isKafka()) {
       Partition queue = partitions.get(0);
       return List.of(
-          new Exported("queue_backlog", Map.of(), () -> backlog() + dueLater + longItems),
-          new Exported("queue_held", Map.of(), () -> queue.inProgress() + dueLater + longItems),
+          new Exported("queue_backlog", () -> backlog() + dueLater + longItems),
+          new Exported("queue_held", () -> queue.inProgress() + dueLater + longItems),
           new Exported(
               "queue_done",
-              Map.of(),
               () -> broker.countsDone ? queue.done() + longEver - longItems : Double.NaN),
           new Exported(
               "queue_arrivals",
-              Map.of(),
               () -> broker.countsArrivals ? queue.arrived() + dueLater + longEver : Double.NaN));
     }
     List<Exported> all = new ArrayList<>();
-    all.add(new Exported("queue_consumers", Map.of(), () -> workers * broker.consumersEach));
+    all.add(new Exported("queue_consumers", () -> workers * broker.consumersEach));
     for (int number = 0; number < partitions.size(); number++) {
       Partition one = partitions.get(number);
       Map<String, String> labels = Map.of("topic", "orders", "partition", Integer.toString(number));

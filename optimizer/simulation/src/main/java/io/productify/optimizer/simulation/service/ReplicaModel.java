@@ -73,11 +73,6 @@ public final class ReplicaModel {
     return Gamma.regularizedGammaQ(departures, latency) + Math.exp(inWork);
   }
 
-  /** Returns the requests per second of a saturated replica. */
-  public double throughput() {
-    return throughput;
-  }
-
   /** Returns the answers of some replicas that share a load evenly. */
   public Answers at(double requestsPerSecond, double replicas) {
     double work = kind.workers / throughput;

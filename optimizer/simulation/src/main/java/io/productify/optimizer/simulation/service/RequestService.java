@@ -1,5 +1,7 @@
 package io.productify.optimizer.simulation.service;
 
+import static io.productify.optimizer.simulation.service.Quantiles.GAPS;
+
 import io.productify.optimizer.simulation.fault.Events;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.Clients.Request;
@@ -16,8 +18,6 @@ import java.util.function.LongToDoubleFunction;
  * outlast a step.
  */
 public final class RequestService implements SimulatedService {
-
-  private static final Quantiles GAPS = new Quantiles(share -> -StrictMath.log(1 - share));
 
   /** A proxy's health check notices a crash after this time. */
   private static final double HEALTH_CHECK_SECONDS = 10;

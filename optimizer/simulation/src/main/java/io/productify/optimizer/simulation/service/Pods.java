@@ -1,6 +1,5 @@
-package io.productify.optimizer.simulation.prometheus;
+package io.productify.optimizer.simulation.service;
 
-import io.productify.optimizer.simulation.service.CpuProfile;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,19 +8,19 @@ import java.util.List;
  * The replicas that have series: also those that start, drain, were evicted, or run in another
  * cluster.
  */
-final class Pods {
+public final class Pods {
 
-  static final String OWN_CLUSTER = "here";
+  public static final String OWN_CLUSTER = "here";
 
   /** One run of the containers of a pod. */
-  record Run(String cluster, int pod, int number) {}
+  public record Run(String cluster, int pod, int number) {}
 
   /**
    * A run at one moment; {@code NaN} for what has no series.
    *
    * @param size as a multiple of the present one
    */
-  record Seen(Run run, CpuProfile.Use use, double ready, double size) {}
+  public record Seen(Run run, CpuProfile.Use use, double ready, double size) {}
 
   private record Removed(Seen last, long epochSecond, boolean crashed) {}
 
@@ -35,13 +34,18 @@ final class Pods {
   /**
    * @param lingerSeconds the time for which a rate outlasts its replica
    */
-  Pods(CpuProfile profile, int lingerSeconds) {
+  public Pods(CpuProfile profile, int lingerSeconds) {
     this.profile = profile;
     this.lingerSeconds = lingerSeconds;
   }
 
-  /** Takes the use of a step that has ended. */
-  void count(List<CpuProfile.Use> uses, int startingReplicas, boolean crashed, long epochSecond) {
+  /**
+   * Takes the use of a step that has ended.
+   *
+   * @param crashed whether the replicas that have gone in it were killed, and not removed
+   */
+  public void count(
+      List<CpuProfile.Use> uses, int startingReplicas, boolean crashed, long epochSecond) {
     List<Seen> left = new ArrayList<>(serving);
     List<CpuProfile.Use> added = new ArrayList<>();
     serving = new ArrayList<>();
@@ -57,8 +61,7 @@ final class Pods {
               () -> added.add(use));
     }
     left.forEach(old -> removed.add(new Removed(old, epochSecond, crashed)));
-    removed.removeIf(
-        old -> epochSecond - old.epochSecond >= profile.drainSeconds() + lingerSeconds);
+    removed.removeIf(old -> epochSecond - old.epochSecond >= profile.drainSeconds + lingerSeconds);
     added.forEach(
         use -> serving.add(new Seen(starting.isEmpty() ? newRun() : starting.remove(), use, 1, 1)));
     while (starting.size() > startingReplicas) {
@@ -73,14 +76,14 @@ final class Pods {
     runs++;
     return new Run(
         OWN_CLUSTER,
-        profile.keepsNames() && !removed.isEmpty() ? removed.removeLast().last.run.pod : runs,
+        profile.keepsNames && !removed.isEmpty() ? removed.removeLast().last.run.pod : runs,
         runs);
   }
 
   /**
    * @param measuredShare of the replicas whose node is scraped
    */
-  List<Seen> seen(long now, double measuredShare) {
+  public List<Seen> seen(long now, double measuredShare) {
     List<Seen> all = new ArrayList<>();
     for (Seen one : serving) {
       all.add(
@@ -88,22 +91,22 @@ final class Pods {
               ? one
               : new Seen(one.run, using(Double.NaN, now), 1, 1));
     }
-    starting.forEach(run -> all.add(new Seen(run, using(profile.burn(), now), 0, 1)));
+    starting.forEach(run -> all.add(new Seen(run, using(profile.burn, now), 0, 1)));
     for (Removed old : removed) {
-      double there = now - old.epochSecond < profile.drainSeconds() ? 1 : Double.NaN;
+      double there = now - old.epochSecond < profile.drainSeconds ? 1 : Double.NaN;
       all.add(
           new Seen(
               old.last.run,
-              profile.drainSeconds() > 0
-                  ? new CpuProfile.Use(old.last.use.readyAt(), profile.idleCores(), 0)
+              profile.drainSeconds > 0
+                  ? new CpuProfile.Use(old.last.use.readyAt(), profile.idle, 0)
                   : old.last.use,
               old.crashed ? 0 : there,
               there));
     }
-    for (int i = 1; i <= profile.namesakes(); i++) {
-      all.add(new Seen(new Run("there", -i, -i), using(profile.namesakeCores(), 0), 1, 1));
+    for (int i = 1; i <= profile.namesakes; i++) {
+      all.add(new Seen(new Run("there", -i, -i), using(profile.namesakeCores, 0), 1, 1));
     }
-    if (profile.hasEvicted()) {
+    if (profile.hasEvicted) {
       all.add(new Seen(new Run(OWN_CLUSTER, 0, 0), using(Double.NaN, 0), 0, 0.25));
     }
     return measuredShare > 0 ? all : List.of();
