@@ -136,7 +136,8 @@ public final class Installation {
 
   /** Returns the application as its policy names it. */
   public ScalingTarget target() {
-    return scrapes.setup().cpu().map(this::withCpu).orElseGet(this::withoutCpu);
+    return ScalingTarget.of(
+        "web", scrapes.setup().cpu().map(this::withCpu).orElseGet(this::withoutCpu), "");
   }
 
   /** Returns the orchestrator whose series of CPU there are; without any, it is of no account. */
@@ -146,12 +147,11 @@ public final class Installation {
         : Orchestrator.KUBERNETES;
   }
 
-  private ScalingTarget withCpu(CpuScrapes.Setup cpu) {
+  private Identity withCpu(CpuScrapes.Setup cpu) {
     NamedLoad load =
         cpu.isLoad() ? NamedLoad.cpu(orchestrator()) : new NamedLoad(counter(), "shop");
     String job = scrapes.setup().nomad() ? "shop" : "deployment";
-    return ScalingTarget.of(
-        "web", new Identity("shop", "default", job, Optional.of(load), List.of()), "");
+    return new Identity("shop", "default", job, Optional.of(load), List.of());
   }
 
   private String counter() {
@@ -161,13 +161,13 @@ public final class Installation {
     return scrapes.setup().inside() ? "micrometer" : "traefik";
   }
 
-  private ScalingTarget withoutCpu() {
+  private Identity withoutCpu() {
+    String source = scrapes.setup().queue().map(QueueService::source).orElse(counter());
     Optional<NamedLoad> load =
-        Optional.of(
-                new NamedLoad(
-                    scrapes.setup().queue().map(QueueService::source).orElse(counter()), "shop"))
-            .filter(any -> scrapes.setup().proxies() > 0);
-    return ScalingTarget.of("web", new Identity("shop", "", "", load, List.of()), "");
+        scrapes.setup().proxies() > 0
+            ? Optional.of(new NamedLoad(source, "shop"))
+            : Optional.empty();
+    return new Identity("shop", "", "", load, List.of());
   }
 
   PlanningSettings planning() {

@@ -14,11 +14,6 @@ public record Run(Simulation simulation, Agent agent, Installation installation)
     for (Event event : events) {
       installation.events().add(event, simulation.epochSecond());
     }
-    long end = simulation.epochSecond() + Event.seconds(length);
-    Timeline timeline = new Timeline();
-    while (simulation.epochSecond() < end) {
-      timeline.add(step());
-    }
-    return timeline;
+    return simulation.play(agent, Event.seconds(length));
   }
 }

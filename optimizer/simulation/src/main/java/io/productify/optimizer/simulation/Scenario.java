@@ -35,6 +35,7 @@ import io.productify.optimizer.wiring.config.OptimizerConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
@@ -47,7 +48,6 @@ import java.util.function.Function;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.analysis.UnivariateFunction;
 import org.apache.commons.math3.analysis.interpolation.LinearInterpolator;
@@ -301,34 +301,22 @@ public final class Scenario {
     }
     Events all = new Events(origin(), events);
     SimulatedService service = simulated(all);
+    Scrapes.Setup measured =
+        new Scrapes.Setup(
+            begin(),
+            scrapeSeconds,
+            coarse.isPresent(),
+            proxies,
+            nomad,
+            100,
+            service instanceof QueueService queue ? Optional.of(queue) : Optional.empty(),
+            service instanceof ModelService servers ? Optional.of(servers) : Optional.empty(),
+            profile.cpu().map(cpu -> new CpuScrapes.Setup(cpu, byCpu, startupSeconds)),
+            profile.isCountedInside() || model.isPresent());
     Installation installation =
-        new Installation(
-            optimizer(),
-            new Scrapes(
-                new Scrapes.Setup(
-                    begin(),
-                    scrapeSeconds,
-                    coarse.isPresent(),
-                    proxies,
-                    nomad,
-                    100,
-                    Optional.of(service)
-                        .filter(QueueService.class::isInstance)
-                        .map(QueueService.class::cast),
-                    Optional.of(service)
-                        .filter(ModelService.class::isInstance)
-                        .map(ModelService.class::cast),
-                    profile.cpu().map(cpu -> new CpuScrapes.Setup(cpu, byCpu, startupSeconds)),
-                    profile.isCountedInside() || model.isPresent()),
-                service.bucketBounds(),
-                all),
-            all);
-    Simulation simulation = simulation(service, all, Optional.of(installation));
-    Agent earlier = earlierAgent();
-    while (simulation.epochSecond() < origin()) {
-      simulation.step(earlier);
-    }
-    return takeOver(new Run(simulation, earlier, installation));
+        new Installation(optimizer(), new Scrapes(measured, service.bucketBounds(), all), all);
+    Simulation simulation = playHistory(simulation(service, all, Optional.of(installation)));
+    return new Run(simulation, agent(optimizing(installation)), installation);
   }
 
   /** Returns the options of each request for a plan. */
@@ -341,17 +329,14 @@ public final class Scenario {
 
   /** Goes on with a run under the present policy. */
   public Run takeOver(Run before) {
-    Simulation simulation = before.simulation();
-    Installation installation = before.installation();
-    PlanRequest.Options options = options();
-    if (assistedTarget.isPresent()) {
-      Autoscaler hpa = new AssistedHpa(installation, options, limits, assistedTarget.getAsDouble());
-      return new Run(simulation, agent(hpa), installation);
-    }
     return new Run(
-        simulation,
-        agent(new SimulatedPlugin(installation, options, limits, orderTiming())),
-        installation);
+        before.simulation(), agent(optimizing(before.installation())), before.installation());
+  }
+
+  private Autoscaler optimizing(Installation installation) {
+    return assistedTarget.isPresent()
+        ? new AssistedHpa(installation, options(), limits, assistedTarget.getAsDouble())
+        : new SimulatedPlugin(installation, options(), limits, orderTiming());
   }
 
   /**
@@ -370,40 +355,37 @@ public final class Scenario {
 
   /** Returns the steps from the beginning of the history on, if the optimizer never takes over. */
   public Stream<Step> withoutOptimizer() {
-    return under(earlierAgent());
+    return under(earlierAutoscaler());
   }
 
   /** Returns these steps under another autoscaler. */
   public Stream<Step> under(Autoscaler rule) {
-    return under(agent(rule));
+    Simulation simulation = withoutInstallation();
+    Agent agent = agent(rule);
+    return Stream.iterate(simulation.step(agent), last -> simulation.step(agent));
   }
 
   /** Plays the history for an autoscaler other than the optimizer. */
   public Simulation afterTheHistory() {
-    Events all = new Events(origin(), events);
-    Simulation simulation = simulation(simulated(all), all, Optional.empty());
-    Agent earlier = earlierAgent();
-    while (simulation.epochSecond() < origin()) {
-      simulation.step(earlier);
-    }
-    return simulation;
+    return playHistory(withoutInstallation());
   }
 
   /** Plays the history, and then for a time an HPA with a target that nothing assists. */
   public Timeline underAnHpa(double target, String length) {
-    Simulation simulation = afterTheHistory();
-    Agent hpa = agent(AssistedHpa.alone(target));
-    Timeline timeline = new Timeline();
-    while (simulation.epochSecond() < origin() + Event.seconds(length)) {
-      timeline.add(simulation.step(hpa));
-    }
-    return timeline;
+    return afterTheHistory().play(agent(AssistedHpa.alone(target)), Event.seconds(length));
   }
 
-  private Stream<Step> under(Agent agent) {
+  private Simulation withoutInstallation() {
     Events all = new Events(origin(), events);
-    Simulation simulation = simulation(simulated(all), all, Optional.empty());
-    return Stream.iterate(simulation.step(agent), last -> simulation.step(agent));
+    return simulation(simulated(all), all, Optional.empty());
+  }
+
+  private Simulation playHistory(Simulation simulation) {
+    Agent earlier = agent(earlierAutoscaler());
+    while (simulation.epochSecond() < origin()) {
+      simulation.step(earlier);
+    }
+    return simulation;
   }
 
   private Optional<QueueService.Setup> queueSetup() {
@@ -431,9 +413,7 @@ public final class Scenario {
           rates,
           all);
     }
-    return coarse.isPresent()
-        ? byRates(rates, begin(), all)
-        : new RequestService(profile, rates, all, seed);
+    return coarse.isPresent() ? byRates(rates, all) : new RequestService(profile, rates, all, seed);
   }
 
   private Simulation simulation(
@@ -454,25 +434,19 @@ public final class Scenario {
     return new Simulation(new TimeGrid(begin(), step, 1), service, cluster, installation);
   }
 
-  private Agent earlierAgent() {
-    return agent(
-        earlierCount.isPresent()
-            ? snapshot -> earlierCount
-            : AssistedHpa.alone(earlierUtilization));
+  private Autoscaler earlierAutoscaler() {
+    return earlierCount.isPresent()
+        ? snapshot -> earlierCount
+        : AssistedHpa.alone(earlierUtilization);
   }
 
-  private SimulatedService byRates(LongToDoubleFunction rates, long begin, Events all) {
-    TimeGrid grid = new TimeGrid(begin - scrapeSeconds, scrapeSeconds, COARSE_STEPS);
-    Trace trace =
-        new Trace(
-            grid,
-            IntStream.range(0, grid.length())
-                .mapToLong(grid::epochSecondAt)
-                .mapToDouble(rates)
-                .toArray());
+  private SimulatedService byRates(LongToDoubleFunction rates, Events all) {
+    TimeGrid grid = new TimeGrid(begin() - scrapeSeconds, scrapeSeconds, COARSE_STEPS);
+    double[] ofSteps = new double[grid.length()];
+    Arrays.setAll(ofSteps, step -> rates.applyAsDouble(grid.epochSecondAt(step)));
     ReplicaKind kind = coarse.orElseThrow();
     return new RateService(
-        new PlayedTrace("scenario", trace, 1, profile.throughput()),
+        new PlayedTrace("scenario", new Trace(grid, ofSteps), 1, profile.throughput()),
         new RateService.Replicas(
             kind, kind.latencySeconds(profile.throughput()), true, false, false),
         all);
