@@ -24,6 +24,9 @@ public record LocalCalendar(
   /** Length of a real day. */
   public static final int DAY_SECONDS = 86_400;
 
+  public static final int HOUR_SECONDS = 3600;
+  public static final int MINUTE_SECONDS = 60;
+
   private static final int SHORTEST_DAY_SECONDS = 20;
 
   /** No daylight saving, no holidays, no events. */

@@ -99,6 +99,16 @@ public final class Checkpoint {
     }
   }
 
+  /** Does the same, but saves no line of zeros, and reads a missing one as zeros. */
+  public void unlessZero(String name, float[] values) {
+    if (reading) {
+      Arrays.fill(values, 0);
+    }
+    if (reading || !Arrays.equals(values, new float[values.length])) {
+      all(name, values);
+    }
+  }
+
   /** Does the same for any number of rows of one width. */
   public Stream<double[]> rows(String name, int width, Stream<double[]> current) {
     double[] all =

@@ -40,7 +40,7 @@ record SettingsInForce(PlanningContext context, LoadKind kind) {
     PlanningContext early =
         withStartup(configured, learned, configured.leadSeconds(learned.startup()));
     boolean doubled =
-        learned.cpu().saturation().test().isOpen()
+        learned.safety().utilization().againstSaturation().isOpen()
             || learned.demands().wereFullLately(configured.now().getEpochSecond());
     PlanningContext plan =
         doubled ? early.removingAtOnce(configured.request().counts().current() / 2) : early;

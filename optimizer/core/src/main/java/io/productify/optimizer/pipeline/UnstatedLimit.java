@@ -5,6 +5,7 @@ import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.headroom.SloStatus;
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.engine.PlanProblem;
@@ -62,7 +63,9 @@ record UnstatedLimit(
   private static LimitAdvice ofCpu(CpuFigures cpu) {
     Ceiling ceiling = cpu.ceiling();
     double cores =
-        Math.min(LimitAdvice.CPU_SHARE * ceiling.request(), Ceiling.LIMIT_SHARE * ceiling.limit());
+        Math.min(
+            LimitAdvice.CPU_SHARE * ceiling.request(),
+            Resource.HIGHEST_UTILIZATION * ceiling.limit());
     return LimitAdvice.ofCpu(cpu.workEach(cores), 0);
   }
 

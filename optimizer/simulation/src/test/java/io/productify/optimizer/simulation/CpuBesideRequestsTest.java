@@ -4,7 +4,6 @@ import static io.productify.optimizer.simulation.fault.Fault.BUSY_LOOP;
 import static io.productify.optimizer.simulation.fault.Fault.COSTLY_REQUESTS;
 import static io.productify.optimizer.simulation.fault.Fault.FAILING_DEPENDENCY;
 import static io.productify.optimizer.simulation.fault.Fault.RELEASE;
-import static io.productify.optimizer.simulation.fault.Fault.SURGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -103,17 +102,16 @@ class CpuBesideRequestsTest {
 
   @Test
   @Tag("slow")
-  void aHigherCostEndsAlsoWhereIdleUseHidesTheCpuOfARequest() {
+  void aHigherCostOfARequestEndsWithItsRelease() {
     Run run =
         service(new ServiceProfile().cpu(new CpuProfile().idle(0.3).size(2.3, 2.3)), true)
-            .load(Scenario.shop(120))
             .limits(8, 100)
             .history("25h")
             .start();
     run.play("30m");
 
     Timeline slower = run.play("20m", RELEASE.of(0.6).lasting("30m"));
-    Timeline quiet = run.play("30m", SURGE.of(0.15).lasting("1h"));
+    Timeline quiet = run.play("40m");
 
     assertThat(slower.lastDecision().reason()).contains("times its baseline CPU");
     assertThat(quiet.lastDecision().reason()).doesNotContain("times its baseline CPU");

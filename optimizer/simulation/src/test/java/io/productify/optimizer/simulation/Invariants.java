@@ -70,8 +70,7 @@ final class Invariants {
   private static boolean areUseless(Decision decision) {
     Learned learned = decision.load().orElseThrow().lesson().next();
     long now = decision.stamp().now().getEpochSecond();
-    return learned.cpu().saturation().test().isPaused(now)
-        || learned.safety().utilization().test().isPaused(now)
+    return learned.safety().utilization().test().isPaused(now)
         || learned.safety().contention().most(now) < Integer.MAX_VALUE
         || decision.incident().filter(harm -> harm.outlook() != Incident.Outlook.OPEN).isPresent();
   }

@@ -15,7 +15,11 @@ class ReleasedDocumentTest {
 
   private static final String OBSERVED_RATE = "highest_rate|concurrency_limit|stretch|since";
   private static final String RETIRED =
-      "capacity|limit\\..*|bottleneck\\.(confirmed|ruled_out)|probe\\.(enough|repeats|replicas)";
+      "capacity|limit\\..*|bottleneck\\.(confirmed|ruled_out)|probe\\.(enough|repeats|replicas)|histogram\\.steepness";
+
+  /** The scores of headroom rules that no longer exist, and the fit of the use without load. */
+  private static final String OF_REMOVED_ESTIMATES =
+      "headroom\\.rule\\.(yesterday|three_days|last_week|two_weeks)_.*|resources\\.\\d+\\.fixed\\..*";
 
   private final String released =
       new String(ReleasedStore.bytes("65656c0d", "learned.txt"), StandardCharsets.UTF_8);
@@ -35,7 +39,11 @@ class ReleasedDocumentTest {
     String changed = "replica\\.(version|%s|%s) .*".formatted(OBSERVED_RATE, RETIRED);
 
     assertThat(savedAgain(released).lines())
-        .containsAll(released.lines().filter(line -> !line.matches(changed)).toList());
+        .containsAll(
+            released
+                .lines()
+                .filter(line -> !line.matches(changed + "|" + OF_REMOVED_ESTIMATES))
+                .toList());
   }
 
   /** A pod of the release has served 12.656 requests/s. */

@@ -44,11 +44,6 @@ public record Capacity(
         .orElse(1.0);
   }
 
-  /** Returns a load with the room that the fixed use of the resources takes. */
-  public double withFixedUse(double load) {
-    return measured.withFixedUse(load, requestsPerSecond);
-  }
-
   /** Returns the resource that sets this capacity, or else the one that would fill first. */
   public Optional<Resource> resource() {
     return measured.setting(requestsPerSecond).or(measured::limiting);

@@ -69,11 +69,6 @@ public final class CapacityLearner {
   /** Whether that sample had many requests without work. */
   private boolean free;
 
-  /**
-   * Whether utilization showed room for that sample, and it was not severely or lastingly degraded.
-   */
-  private boolean room;
-
   /** The latency and the weight of a slow request that the model has learned with. */
   private double latencySeconds;
 
@@ -114,7 +109,7 @@ public final class CapacityLearner {
     copy.failing = failing;
     copy.collapsed = collapsed;
     copy.free = free;
-    copy.room = room;
+
     copy.latencySeconds = latencySeconds;
     copy.slowWeight = slowWeight;
     copy.settings = settings;
@@ -275,7 +270,7 @@ public final class CapacityLearner {
     }
     beforeTheTrial = shortage.isOpen() ? beforeTheTrial : model.capacity(conditions);
     free = model.hasFreeRequests(sample);
-    room = probe.replicas() == 0 && !shortage.isOpen() && model.hadRoomFor(sample, conditions);
+
     model =
         free ? model : model.with(model.baseline().withErrorsOf(sample, conditions.objective()));
     failing =
@@ -347,7 +342,6 @@ public final class CapacityLearner {
     failing = false;
     collapsed = false;
     free = false;
-    room = false;
   }
 
   /** Returns whether a sample shows that the usual errors, or those of the verdict, are over. */
@@ -390,12 +384,7 @@ public final class CapacityLearner {
                 : sample);
 
     boolean showsCapacity = showsCapacity(sample, conditions) && !turnover.rollingOut();
-    if (showsCapacity && model.limit().isKnown()) {
-      curve.fit(
-          sample.rate() / model.capacity(conditions),
-          lost / sample.requests(),
-          conditions.objective());
-    }
+
     if (probe.hasRemoved(sample) && knee.isPassed(sure)) {
       undoProbe(sample, conditions);
       return lost;
@@ -477,10 +466,10 @@ public final class CapacityLearner {
 
   /** Beside many refusals of a rate limiter, those of full replicas would not show. */
   private Conditions seeing(Conditions conditions) {
-    return conditions.refusalsAreOverload().isEmpty()
-            && limited > Conclusion.NOTABLE_SHARE * model.lastLoad()
-        ? conditions.blindToOverload()
-        : conditions;
+    return conditions.without(
+        false,
+        conditions.refusalsAreOverload().isEmpty()
+            && limited > Conclusion.NOTABLE_SHARE * model.lastLoad());
   }
 
   /**
@@ -488,15 +477,14 @@ public final class CapacityLearner {
    * slight shortage looks the same.
    */
   private double afterHarm(Sample harm, double lost, Conditions conditions) {
-    Baseline.Signal signal =
-        room ? model.classifyWithRoom(harm, conditions) : model.classify(harm, conditions);
-    room &= signal == Baseline.Signal.NOISE;
+    boolean noise = model.classify(harm, conditions) == Baseline.Signal.NOISE;
+
     model =
         model.with(
             model
                 .baseline()
                 .afterHarm(harm, model.knows(harm, conditions), conditions.objective()));
-    if (signal == Baseline.Signal.NOISE) {
+    if (noise) {
       return model.isLight(harm) || lost > Unloaded.FEW_ERRORS * harm.requests() ? 0 : lost;
     }
     return startTrialUnlessExplained(harm, lost, conditions);
@@ -562,7 +550,7 @@ public final class CapacityLearner {
   private Causes conclude(Conditions conditions) {
     double before = model.trusted();
     long since = shortage.first().endEpochSecond();
-    Conditions known = seeing(free ? conditions.withoutARate() : conditions);
+    Conditions known = seeing(conditions.without(free, false));
     Conclusion conclusion = new Conclusion(shortage, limited, model, known);
     probe = probe.unlessASurgeIn(shortage.newest());
     Conclusion.Result result = conclusion.draw(verdict, probe);
@@ -656,7 +644,7 @@ public final class CapacityLearner {
                 load ->
                     load > 0
                         ? Math.max(
-                            curve.badShare(load, objective),
+                            LoadCurve.badShare(load, objective),
                             1 - objective.ceiling() / (load * planned))
                         : 0,
                 curve::points))
@@ -724,11 +712,6 @@ public final class CapacityLearner {
   /** Returns the rate that a replica is known to serve well, at the usual work of a request. */
   public double usualRate(Objective objective) {
     return Math.min(objective.ceiling(), model.provenRate().load().rate());
-  }
-
-  /** Tells whether slow responses would be a mere spike, because utilization shows room. */
-  public boolean hasRoom() {
-    return room;
   }
 
   /** Tells whether a probe would gain nothing by taking the margin after losses. */

@@ -46,7 +46,8 @@ public record Conditions(
     CONFIGURED
   }
 
-  Conditions withoutARate() {
+  /** Returns them without a measured rate, or without the sight of an overload. */
+  Conditions without(boolean rate, boolean sight) {
     return new Conditions(
         objective,
         usualSeconds,
@@ -55,24 +56,8 @@ public record Conditions(
         maxReplicas,
         refusalsAreOverload,
         approach,
-        false,
-        seesOverload,
-        withoutLossMargin,
-        released,
-        measured);
-  }
-
-  Conditions blindToOverload() {
-    return new Conditions(
-        objective,
-        usualSeconds,
-        waitingSeconds,
-        patienceSeconds,
-        maxReplicas,
-        refusalsAreOverload,
-        approach,
-        measuresRate,
-        false,
+        measuresRate && !rate,
+        seesOverload && !sight,
         withoutLossMargin,
         released,
         measured);

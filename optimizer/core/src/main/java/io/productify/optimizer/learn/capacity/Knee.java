@@ -1,7 +1,7 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.learn.latency.Noise;
-import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.load.Slowness;
 
 /**
@@ -29,7 +29,7 @@ record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift
    * The distance shrinks to zero for the mean of an hour.
    */
   private Sample withoutNoise(Sample sample) {
-    double deviations = 2 * Math.max(0, 1 - (double) sample.seconds() / UsualHours.HOUR_SECONDS);
+    double deviations = 2 * Math.max(0, 1 - (double) sample.seconds() / LocalCalendar.HOUR_SECONDS);
     return sample.withResponseSeconds(sample.responseSeconds() / usual.factor(deviations));
   }
 
@@ -96,7 +96,7 @@ record Knee(Sample unloaded, Objective objective, Noise usual, double errorDrift
   private double driftVariance(Sample sample) {
     return sample.refusedShare() > objective.allowed()
         ? 0
-        : errorDrift * errorDrift / (1 + (double) sample.seconds() / UsualHours.HOUR_SECONDS);
+        : errorDrift * errorDrift / (1 + (double) sample.seconds() / LocalCalendar.HOUR_SECONDS);
   }
 
   /** Errors that come at any load vary, so only twice their odds make a sample worse. */

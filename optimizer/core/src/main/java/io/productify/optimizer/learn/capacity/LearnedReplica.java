@@ -1,8 +1,8 @@
 package io.productify.optimizer.learn.capacity;
 
+import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.Conditions.Approach;
-import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.resource.HiddenPool;
@@ -165,14 +165,6 @@ record LearnedReplica(
             new Suspicion(limit().rate(), Suspicion.Symptom.WAITING, now(), 0, true), Cap.NONE);
   }
 
-  /** Ends what was proven at longer response times than some, because those hold workers. */
-  LearnedReplica slowerThan(double seconds) {
-    ReplicaLoad load = provenRate.load();
-    return with(
-        provenRate.with(load.withSeconds(Math.min(load.seconds(), seconds))),
-        stated.withSeconds(Math.min(stated.seconds(), seconds)));
-  }
-
   /** Adds a rate that was served well. */
   LearnedReplica proving(double rate) {
     return proving(rate, provenRate.byATest());
@@ -279,10 +271,7 @@ record LearnedReplica(
             : stated.rate() > 0 && hasServed()
                 ? stated.times(typed / stated.rate())
                 : ReplicaLoad.of(typed, request).withSeconds(Math.max(seconds(), proven.seconds()));
-    double kept =
-        isNearAResource(conditions) && !limit().isKnown() && !failures.timeMatters()
-            ? seconds()
-            : 0;
+    double kept = isNearAResource(conditions) && !limit().isKnown() ? seconds() : 0;
     Work slowest =
         near.withResponseSeconds(
             baseline.noise().factor(2) * Math.max(seconds(), baseline.usualSeconds()));
@@ -381,25 +370,6 @@ record LearnedReplica(
     return baseline.knee(objective);
   }
 
-  /**
-   * Tells whether a measured resource, or a capacity that is not learned, had room for a sample.
-   * Slow responses are then likelier a spike than an overload.
-   */
-  boolean hadRoomFor(Sample sample, Conditions conditions) {
-    return conditions.approach() != Approach.CONFIGURED
-        ? trustsUtilization(conditions)
-            && !conditions.measured().wasFullSince(sample.beginEpochSecond())
-        : Double.isFinite(conditions.objective().ceiling())
-            && sample.rate() <= conditions.objective().ceiling();
-  }
-
-  /** Classifies a sample for which replicas had room. */
-  Baseline.Signal classifyWithRoom(Sample sample, Conditions conditions) {
-    return baseline
-        .expectingSpikes()
-        .classify(sample, knows(sample, conditions), conditions.objective());
-  }
-
   /** Above the capacity, or above a cap that lifts, an overload is likelier than a spike. */
   Baseline.Signal classify(Sample sample, Conditions conditions) {
     boolean above = isAboveTheCapacity(sample, conditions);
@@ -469,7 +439,7 @@ record LearnedReplica(
     return sample.load() > FREE_LOAD * lastServed.load()
         && FREE_LOAD * baseline.noise().factor(2) * sample.responseSeconds() < usual
         && Math.abs(sample.endEpochSecond() - lastServed.endEpochSecond())
-            < UsualHours.HOUR_SECONDS + lastServed.seconds();
+            < LocalCalendar.HOUR_SECONDS + lastServed.seconds();
   }
 
   LearnedReplica exchange(Checkpoint state) {

@@ -17,37 +17,28 @@ final class LoadCurve {
 
   private static final double WIDTH = Math.log(1.025);
 
-  /** The power until one is seen: a fifth too much load fails a fifth of the requests at 99.9 %. */
-  private static final double FIRST_POWER = 30;
+  /** At this power a fifth too much load fails a fifth of the requests at 99.9 %. */
+  private static final double POWER = 30;
 
   /** With a latency, a twentieth too much makes most answers of a pool late. */
   private static final double LATENCY_POWER = 150;
-
-  /** Far above the capacity the surplus fails, whatever the power is. */
-  private static final double HIGHEST_FITTED_LOAD = 1.25;
-
-  /** The weight of one sample in the power. */
-  private static final double FIT_WEIGHT = 0.1;
 
   /** The requests of each bucket, then the bad ones, then the seconds of all. */
   private float[] sums = new float[3 * BUCKETS];
 
   private long first;
 
-  /** The power that was seen, as a multiple of the first. */
-  private double steepness = 1;
-
   LoadCurve copy() {
     LoadCurve copy = new LoadCurve();
     copy.sums = sums;
     copy.first = first;
-    copy.steepness = steepness;
+
     return copy;
   }
 
   void exchange(Checkpoint state) {
     first = state.whole("first", first);
-    steepness = state.number("steepness", steepness);
+
     sums = sums.clone();
     state.all("sums", sums);
   }
@@ -91,33 +82,15 @@ final class LoadCurve {
         .toList();
   }
 
-  /** Moves the power towards a bad share at a load a little above the capacity, which is 1. */
-  void fit(double load, double share, Objective objective) {
-    if (load > ProvenRate.SAME_RATE && load < HIGHEST_FITTED_LOAD && share > objective.allowed()) {
-      steepness *= Math.pow(Math.log(loadAt(share, objective)) / Math.log(load), FIT_WEIGHT);
-    }
-  }
-
   /** A queue may make all answers late, but little more than the surplus load fails. */
-  double badShare(double load, Objective objective) {
-    double share = 1 - 1 / (1 + odds(objective.allowed()) * Math.pow(load, power(objective)));
+  static double badShare(double load, Objective objective) {
+    double odds =
+        objective.allowed()
+            / (1 - objective.allowed())
+            * Math.pow(load, objective.latency().isPresent() ? LATENCY_POWER : POWER);
+    double share = 1 - 1 / (1 + odds);
     return objective.latency().isPresent() || load < 1
         ? share
         : Math.min(share, objective.allowed() + 1 - 1 / load);
-  }
-
-  /** The inverse of {@link #badShare}. */
-  private double loadAt(double share, Objective objective) {
-    return Math.pow(
-        Math.max(2, odds(Math.min(share, 1 - objective.allowed())) / odds(objective.allowed())),
-        1 / power(objective));
-  }
-
-  private double power(Objective objective) {
-    return steepness * (objective.latency().isPresent() ? LATENCY_POWER : FIRST_POWER);
-  }
-
-  private static double odds(double share) {
-    return share / (1 - share);
   }
 }

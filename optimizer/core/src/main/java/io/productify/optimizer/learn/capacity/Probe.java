@@ -123,7 +123,7 @@ public record Probe(
     double known = Math.max(model.proven(), served.rate());
     double wanted =
         Math.max(AllowedLoad.STEP * known, Math.min(LARGE_STEP * known, allowed.likelyRate()));
-    double highest = Math.min(allowed.testedRate(), conditions.measured().ceilingRate());
+    double highest = allowed.testedRate();
     int fewest = Math.max(now.lowest, Math.max(1, (int) Math.ceil(now.peak / highest)) + now.spare);
     double load = Math.min(now.peak, served.load());
     int next = Math.max(fewest, Math.min(now.running - 1, (int) Math.round(load / wanted)));

@@ -63,6 +63,7 @@ record RelievedHarm(
     if (cause() == Cause.ELSEWHERE || conditions.measured().wasFullSince(harm.beginEpochSecond())) {
       return replica;
     }
+
     if (replica.limit().isKnown() && !onset.severe && harm.refused() == 0) {
       // Such trouble has not ended below the limit, so it may not come with the rate.
       if (replica.limit().isInDoubt(replica.now())) {
@@ -96,6 +97,7 @@ record RelievedHarm(
     }
     // Without a healthy window or a history, the proven rate is only a guess.
     boolean known = next.hasServed() || !next.isNew();
+
     double safe = Math.min(next.proven(), higher ? below : safe());
     return (known ? next : next.lowered(safe))
         .suspecting(
@@ -131,8 +133,7 @@ record RelievedHarm(
 
   /**
    * Takes the baseline from the replicas of a trial. Responses that are as slow with fewer of them
-   * hold no worker, so they leave the rate of that time proven. If replicas have helped, slow
-   * responses do hold workers, and such a proof ends.
+   * hold no worker, so they leave the rate of that time proven.
    */
   LearnedReplica measured(boolean helped) {
     double before = replica.trusted();
@@ -153,7 +154,6 @@ record RelievedHarm(
                     harm,
                     relief));
 
-    boolean holdWorkers = helped && next.seconds() > Limit.SAME_SPEED * replica.seconds();
     // A hidden pool that has more room with the new replicas may have been full without them.
     boolean mayHaveBeenFull =
         !conditions.seesOverload()
@@ -161,10 +161,7 @@ record RelievedHarm(
                 && relief.hasMoreRoomThan(harm));
     double enough =
         helped || mayHaveBeenFull ? relief.rate() : Math.max(harm.rate(), relief.rate());
-    boolean hidden = holdWorkers && !conditions.measured().wasFullSince(harm.beginEpochSecond());
-    return (holdWorkers ? next.slowerThan(replica.seconds()) : next)
-        .with(hidden ? next.failures().afterSlowResponses() : next.failures())
-        .proving(Math.min(before, enough));
+    return next.proving(Math.min(before, enough));
   }
 
   private Knee knee() {

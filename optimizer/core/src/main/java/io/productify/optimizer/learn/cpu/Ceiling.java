@@ -17,12 +17,6 @@ import org.apache.commons.math3.stat.descriptive.rank.Percentile;
  */
 public record Ceiling(double cores, Basis basis, double request, double limit) {
 
-  /** No plan takes a replica beyond this share of its limit, since requests would wait. */
-  public static final double LIMIT_SHARE = Resource.HIGHEST_UTILIZATION;
-
-  /** The share of the request until a day is known. It is the usual target of an HPA. */
-  public static final double DEFAULT_SHARE = Resource.USUAL_TARGET;
-
   private static final double PERCENTILE = 99;
 
   /** The source of a ceiling. */
@@ -55,12 +49,12 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
    * @param learnedCores 0 until a day is known
    */
   public static Ceiling of(Typed typed, double learnedCores, double request, double limit) {
-    double assumed = request * typed.target.orElse(learnedCores > 0 ? 0 : DEFAULT_SHARE);
+    double assumed = request * typed.target.orElse(learnedCores > 0 ? 0 : Resource.USUAL_TARGET);
     double stated = request * typed.ceiling.orElse(Double.POSITIVE_INFINITY);
     double cores =
         new AllowedLoad(learnedCores, false, stated, assumed, Double.POSITIVE_INFINITY).rate();
-    return (float) cores > (float) (LIMIT_SHARE * limit)
-        ? new Ceiling(LIMIT_SHARE * limit, Basis.LIMIT, request, limit)
+    return (float) cores > (float) (Resource.HIGHEST_UTILIZATION * limit)
+        ? new Ceiling(Resource.HIGHEST_UTILIZATION * limit, Basis.LIMIT, request, limit)
         : new Ceiling(cores, basis(typed, learnedCores / request), request, limit);
   }
 
@@ -96,7 +90,7 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
     // The means of the history hide the bursts of a service with few requests.
     double ran =
         Math.max(new Percentile().evaluate(each, PERCENTILE), window.burstingCores(PERCENTILE));
-    return Math.max(ran, Math.min(DEFAULT_SHARE * request, unscaled));
+    return Math.max(ran, Math.min(Resource.USUAL_TARGET * request, unscaled));
   }
 
   /**
@@ -105,7 +99,7 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
    */
   public double usedShare() {
     return basis == Basis.TARGET
-        ? Math.min(LIMIT_SHARE, cores / (Double.isFinite(limit) ? limit : request))
+        ? Math.min(Resource.HIGHEST_UTILIZATION, cores / (Double.isFinite(limit) ? limit : request))
         : 1;
   }
 

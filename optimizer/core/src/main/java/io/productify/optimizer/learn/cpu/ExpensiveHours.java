@@ -13,9 +13,8 @@ import java.util.stream.Stream;
  * measured.
  *
  * @param requests their history and calendar
- * @param fixedCores the use of all replicas that does not follow the load
  */
-public record ExpensiveHours(ForecastTask.Past requests, LoadHistory cpu, double fixedCores) {
+public record ExpensiveHours(ForecastTask.Past requests, LoadHistory cpu) {
 
   /** Requests are expensive from this multiple of their cost just before. */
   private static final double EXPENSIVE = 1.25;
@@ -63,7 +62,7 @@ public record ExpensiveHours(ForecastTask.Past requests, LoadHistory cpu, double
     if (!(cost(begun) > EXPENSIVE * before)) {
       return 0;
     }
-    double work = Math.max(work(begun), work(begun + step) > 0 ? work(begun + step) : 0);
+    double work = Math.max(cpu.at(begun), cpu.at(begun + step) > 0 ? cpu.at(begun + step) : 0);
     return (int)
         Math.ceil(
             Math.min(
@@ -76,11 +75,7 @@ public record ExpensiveHours(ForecastTask.Past requests, LoadHistory cpu, double
     return LongStream.iterate(Math.floorDiv(until, step) * step, at -> at >= from, at -> at - step);
   }
 
-  private double work(long at) {
-    return cpu.at(at) - fixedCores;
-  }
-
   private double cost(long at) {
-    return work(at) / requests.history().at(at);
+    return cpu.at(at) / requests.history().at(at);
   }
 }

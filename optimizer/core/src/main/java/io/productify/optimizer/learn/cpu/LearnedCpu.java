@@ -10,20 +10,13 @@ import java.util.Objects;
  * @param ceilingCores the use that replicas have run at; 0 until a day is known
  * @param firstCount the replicas before the first plan that was followed; 0 until then
  */
-public record LearnedCpu(
-    double idleCores, double ceilingCores, int firstCount, Saturation saturation) {
+public record LearnedCpu(double idleCores, double ceilingCores, int firstCount, CpuLimit limit) {
 
-  public static final LearnedCpu NONE = new LearnedCpu(0, 0, 0, Saturation.NONE);
+  public static final LearnedCpu NONE = new LearnedCpu(0, 0, 0, CpuLimit.NONE);
 
   /** Returns a number that changes whenever the state is worth saving again. */
   public int revision() {
-    return Objects.hash(
-        idleCores,
-        ceilingCores,
-        firstCount,
-        saturation.test().replicas(),
-        saturation.test().backoff(),
-        saturation.fullCores());
+    return Objects.hash(idleCores, ceilingCores, firstCount, limit.confirmed());
   }
 
   public LearnedCpu exchange(Checkpoint state) {
@@ -31,6 +24,6 @@ public record LearnedCpu(
         state.number("idle_cores", idleCores),
         state.number("ceiling_cores", ceilingCores),
         (int) state.whole("first_count", firstCount),
-        saturation.exchange(state.part("saturation")));
+        limit.exchange(state.part("saturation")));
   }
 }

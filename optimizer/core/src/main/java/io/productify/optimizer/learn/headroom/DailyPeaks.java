@@ -1,5 +1,7 @@
 package io.productify.optimizer.learn.headroom;
 
+import static io.productify.optimizer.forecast.LocalCalendar.DAY_SECONDS;
+
 import io.productify.optimizer.learn.Checkpoint;
 import java.util.Arrays;
 
@@ -7,7 +9,6 @@ import java.util.Arrays;
 final class DailyPeaks {
 
   private static final int DAYS = 14;
-  private static final int DAY_SECONDS = 86_400;
 
   /** A peak of one or two days may not come again. */
   private static final int RECURRING_DAYS = 3;

@@ -3,7 +3,9 @@ package io.productify.optimizer.learn.headroom;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.load.LatencyObjective;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import org.apache.commons.math3.stat.StatUtils;
 
 /**
  * The load of the last 30 days, and the part of it that was not served, in slots of six hours.
@@ -13,21 +15,19 @@ final class ErrorBudget {
 
   private static final int SLOT_SECONDS = 6 * 3600;
   private static final int SLOTS_PER_DAY = 4;
-  private static final int MAX_DAYS = 30;
+  private static final int SLOTS = 30 * SLOTS_PER_DAY;
 
-  private static final int COUNTED_NUMBERS = 2 * MAX_DAYS * SLOTS_PER_DAY;
-
-  private final float[] load = new float[MAX_DAYS * SLOTS_PER_DAY];
-  private final float[] unserved = new float[load.length];
+  private final float[] load = new float[SLOTS];
+  private final float[] unserved = new float[SLOTS];
 
   /** The part of the unserved requests that more headroom would have served. */
-  private final float[] avoidable = new float[load.length];
+  private final float[] avoidable = new float[SLOTS];
 
-  /** The slow requests of each slot, then the lost ones; empty until outcomes are counted. */
-  private float[] counted = {};
+  /** Only counted outcomes have slow and lost requests, and losses after a scale-down test. */
+  private final float[] slow = new float[SLOTS];
 
-  /** The lost requests of each slot that followed a scale-down test; empty until there are any. */
-  private float[] afterTests = {};
+  private final float[] lost = new float[SLOTS];
+  private final float[] afterTests = new float[SLOTS];
 
   private long newest = Long.MIN_VALUE;
   private long newPeakSlot = Long.MIN_VALUE;
@@ -42,25 +42,23 @@ final class ErrorBudget {
   private double allMissed;
   private double allAfterTests;
 
-  ErrorBudget copy() {
-    ErrorBudget copy = new ErrorBudget();
-    copy.takeOver(this);
-    return copy;
+  private List<float[]> columns() {
+    return List.of(load, unserved, avoidable, slow, lost, afterTests);
   }
 
-  private void takeOver(ErrorBudget other) {
-    System.arraycopy(other.load, 0, load, 0, load.length);
-    System.arraycopy(other.unserved, 0, unserved, 0, load.length);
-    System.arraycopy(other.avoidable, 0, avoidable, 0, load.length);
-    counted = other.counted.clone();
-    afterTests = other.afterTests.clone();
-    newest = other.newest;
-    newPeakSlot = other.newPeakSlot;
-    firstEpochSecond = other.firstEpochSecond;
-    lastEpochSecond = other.lastEpochSecond;
-    allRequests = other.allRequests;
-    allMissed = other.allMissed;
-    allAfterTests = other.allAfterTests;
+  ErrorBudget copy() {
+    ErrorBudget copy = new ErrorBudget();
+    for (int i = 0; i < columns().size(); i++) {
+      System.arraycopy(columns().get(i), 0, copy.columns().get(i), 0, SLOTS);
+    }
+    copy.newest = newest;
+    copy.newPeakSlot = newPeakSlot;
+    copy.firstEpochSecond = firstEpochSecond;
+    copy.lastEpochSecond = lastEpochSecond;
+    copy.allRequests = allRequests;
+    copy.allMissed = allMissed;
+    copy.allAfterTests = allAfterTests;
+    return copy;
   }
 
   /**
@@ -77,15 +75,9 @@ final class ErrorBudget {
       firstEpochSecond = epochSecond;
     }
     lastEpochSecond = Math.max(lastEpochSecond, epochSecond);
-    for (long next = Math.max(newest + 1, slot - load.length + 1); next <= slot; next++) {
-      load[index(next)] = 0;
-      unserved[index(next)] = 0;
-      avoidable[index(next)] = 0;
-      for (int at = index(next); at < counted.length; at += load.length) {
-        counted[at] = 0;
-      }
-      if (afterTests.length > 0) {
-        afterTests[index(next)] = 0;
+    for (long next = Math.max(newest + 1, slot - SLOTS + 1); next <= slot; next++) {
+      for (float[] column : columns()) {
+        column[index(next)] = 0;
       }
     }
     newest = Math.max(newest, slot);
@@ -109,7 +101,6 @@ final class ErrorBudget {
     addCounted(requests.slow(), requests.lost());
     // The retries after a failed test look like a new peak.
     if (booking.afterScaleDownTest() > 0) {
-      afterTests = Arrays.copyOf(afterTests, load.length);
       afterTests[index(newest)] += (float) booking.afterScaleDownTest();
       allAfterTests += booking.afterScaleDownTest();
     } else if (requests.lost() > 0 && (float) booking.load() >= peak) {
@@ -119,10 +110,9 @@ final class ErrorBudget {
   }
 
   /** Adds to the last step its slow requests, and those that were bad for lack of replicas. */
-  void addCounted(double slow, double lost) {
-    counted = counted.length == 0 ? new float[COUNTED_NUMBERS] : counted;
-    counted[index(newest)] += (float) slow;
-    counted[load.length + index(newest)] += (float) lost;
+  void addCounted(double slowRequests, double lostRequests) {
+    slow[index(newest)] += (float) slowRequests;
+    lost[index(newest)] += (float) lostRequests;
   }
 
   /**
@@ -130,10 +120,10 @@ final class ErrorBudget {
    */
   private void backfill(long epochSecond, Booking.Requests requests) {
     long slot = Math.min(newest, Math.floorDiv(epochSecond, SLOT_SECONDS));
-    if (slot > newest - load.length) {
+    if (slot > newest - SLOTS) {
       load[index(slot)] += (float) requests.all();
       unserved[index(slot)] += (float) requests.failed();
-      counted[index(slot)] += (float) requests.slow();
+      slow[index(slot)] += (float) requests.slow();
     }
   }
 
@@ -143,7 +133,7 @@ final class ErrorBudget {
    */
   long revision() {
     return Math.round(10 * Math.log1p(avoidable[index(newest)]))
-        + Math.round(10 * Math.log1p(afterTests.length == 0 ? 0 : afterTests[index(newest)]));
+        + Math.round(10 * Math.log1p(afterTests[index(newest)]));
   }
 
   /**
@@ -158,24 +148,29 @@ final class ErrorBudget {
     state.all("load", load);
     state.all("unserved", unserved);
     state.all("avoidable", avoidable);
-    if (counted.length > 0 || state.has("slow_and_lost")) {
-      counted = Arrays.copyOf(counted, COUNTED_NUMBERS);
-      state.all("slow_and_lost", counted);
-    }
-    if (afterTests.length > 0 || state.has("lost_after_scale_down_tests")) {
-      afterTests = Arrays.copyOf(afterTests, load.length);
-      state.all("lost_after_scale_down_tests", afterTests);
-    }
+    float[] counted = Arrays.copyOf(slow, 2 * SLOTS);
+    System.arraycopy(lost, 0, counted, SLOTS, SLOTS);
+    state.unlessZero("slow_and_lost", counted);
+    System.arraycopy(counted, 0, slow, 0, SLOTS);
+    System.arraycopy(counted, SLOTS, lost, 0, SLOTS);
+    state.unlessZero("lost_after_scale_down_tests", afterTests);
   }
 
-  private double sum(float[] slots, int offset, int windowDays) {
-    double sum = 0;
-    for (int back = 0;
-        back < windowDays * SLOTS_PER_DAY && newest != Long.MIN_VALUE && offset < slots.length;
-        back++) {
-      sum += slots[offset + index(newest - back)];
-    }
-    return sum;
+  /** Returns a column in the slots of the last days, the oldest first. */
+  private double[] window(float[] column, int days) {
+    double[] window = new double[newest == Long.MIN_VALUE ? 0 : days * SLOTS_PER_DAY];
+    Arrays.setAll(window, slot -> column[index(newest + 1 - window.length + slot)]);
+    return window;
+  }
+
+  private double sum(float[] column, int days) {
+    return StatUtils.sum(window(column, days));
+  }
+
+  /** Returns the share of the last days whose slots have a load. */
+  private double knownShare(int days) {
+    return Arrays.stream(window(load, days)).filter(slot -> slot > 0).count()
+        / (double) (days * SLOTS_PER_DAY);
   }
 
   /**
@@ -183,36 +178,29 @@ final class ErrorBudget {
    * far.
    */
   boolean hasSomeLeft(double serviceLevel, int windowDays) {
-    int known = 0;
-    for (int back = 0; back < windowDays * SLOTS_PER_DAY && newest != Long.MIN_VALUE; back++) {
-      known += load[index(newest - back)] > 0 ? 1 : 0;
-    }
-    double whole = sum(load, 0, windowDays) * windowDays * SLOTS_PER_DAY / Math.max(1, known);
-    return sum(counted, load.length, windowDays) <= whole * (1 - serviceLevel / 100);
+    return sum(lost, windowDays) * knownShare(windowDays)
+        <= sum(load, windowDays) * (1 - serviceLevel / 100);
   }
 
   /** Returns the requests of each slot of a window, the oldest first, and the avoidable misses. */
   LossMargin losses(int windowDays) {
-    int slots = newest == Long.MIN_VALUE ? 0 : windowDays * SLOTS_PER_DAY;
-    double[] requests = new double[slots];
-    double[] missed = new double[slots];
-    for (int slot = 0; slot < slots; slot++) {
-      requests[slot] = load[index(newest + 1 - slots + slot)];
-      missed[slot] = avoidable[index(newest + 1 - slots + slot)];
-    }
-    return new LossMargin(requests, missed, sum(counted, load.length, windowDays), SLOTS_PER_DAY);
+    return new LossMargin(
+        window(load, windowDays),
+        window(avoidable, windowDays),
+        sum(lost, windowDays),
+        SLOTS_PER_DAY);
   }
 
   /** Returns a promise with the figures that only counted outcomes have. */
   SloStatus withCounted(SloStatus slo, Optional<LatencyObjective> latency) {
     double requests = Math.max(Double.MIN_NORMAL, slo.windowRequests());
-    double slow = sum(counted, 0, slo.windowDays()) / requests;
-    double lost = Math.min(1, sum(counted, load.length, slo.windowDays()) / requests);
-    double tested = Math.min(lost, sum(afterTests, 0, slo.windowDays()) / requests);
+    double slowShare = sum(slow, slo.windowDays()) / requests;
+    double lostShare = Math.min(1, sum(lost, slo.windowDays()) / requests);
+    double tested = Math.min(lostShare, sum(afterTests, slo.windowDays()) / requests);
     return slo.measuredAs(
-            new SloStatus.Counted(100 * lost, 100 * tested, latency, 100 * (1 - slow)))
+            new SloStatus.Counted(100 * lostShare, 100 * tested, latency, 100 * (1 - slowShare)))
         .withBudgetAtMost(
-            latency.map(objective -> 1 - slow / (1 - objective.percent() / 100)).orElse(1.0));
+            latency.map(objective -> 1 - slowShare / (1 - objective.percent() / 100)).orElse(1.0));
   }
 
   /** Notes that the newest step missed a load above all earlier ones. */
@@ -225,13 +213,13 @@ final class ErrorBudget {
    * scale-down tests have caused half of their losses or more.
    */
   boolean hasMissedNewPeak(int windowDays) {
-    double tested = sum(afterTests, 0, windowDays);
+    double tested = sum(afterTests, windowDays);
     return newPeakSlot + (long) windowDays * SLOTS_PER_DAY > newest
-        && (tested == 0 || 2 * tested < sum(counted, load.length, windowDays));
+        && (tested == 0 || 2 * tested < sum(lost, windowDays));
   }
 
   private int index(long slot) {
-    return (int) Math.floorMod(slot, (long) load.length);
+    return (int) Math.floorMod(slot, (long) SLOTS);
   }
 
   /**
@@ -241,15 +229,9 @@ final class ErrorBudget {
    * @param serviceLevel percent
    */
   double used(double serviceLevel, int windowDays) {
-    double requests = 0;
-    double missed = 0;
-    int known = 0;
-    for (int back = 0; back < windowDays * SLOTS_PER_DAY && newest != Long.MIN_VALUE; back++) {
-      requests += load[index(newest - back)];
-      missed += avoidable[index(newest - back)];
-      known += load[index(newest - back)] > 0 ? 1 : 0;
-    }
-    double share = (double) known / (windowDays * SLOTS_PER_DAY);
+    double requests = sum(load, windowDays);
+    double missed = sum(avoidable, windowDays);
+    double share = knownShare(windowDays);
     return requests > 0 ? 1 - share + share * missed / requests / (1 - serviceLevel / 100) : 1;
   }
 
@@ -260,8 +242,8 @@ final class ErrorBudget {
    * @param learning whether less than two days of load are known
    */
   SloStatus slo(double serviceLevel, int windowDays, boolean learning) {
-    double requests = sum(load, 0, windowDays);
-    double missed = sum(unserved, 0, windowDays);
+    double requests = sum(load, windowDays);
+    double missed = sum(unserved, windowDays);
     double share = requests > 0 ? missed / requests : 0;
     return new SloStatus(
         serviceLevel,

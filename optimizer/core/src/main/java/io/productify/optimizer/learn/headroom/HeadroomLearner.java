@@ -1,5 +1,9 @@
 package io.productify.optimizer.learn.headroom;
 
+import static io.productify.optimizer.forecast.LocalCalendar.DAY_SECONDS;
+import static io.productify.optimizer.forecast.LocalCalendar.HOUR_SECONDS;
+import static io.productify.optimizer.forecast.LocalCalendar.MINUTE_SECONDS;
+
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.learn.Checkpoint;
@@ -15,10 +19,6 @@ import java.util.Optional;
  * the first request they do the same over the load of the last weeks. Not thread-safe.
  */
 final class HeadroomLearner {
-
-  private static final int MINUTE_SECONDS = 60;
-  private static final int HOUR_SECONDS = 3600;
-  private static final int DAY_SECONDS = 86_400;
 
   /** With less history, the headroom is a guess. */
   private static final int LEARNED_DAYS = 2;
@@ -51,8 +51,8 @@ final class HeadroomLearner {
   private RecurringSpikes spikes = new RecurringSpikes();
   private StabilizationWindow stabilization = new StabilizationWindow(ReferenceLoads.ROWS, 1);
 
-  /** The packed outlook of the last request. */
-  private Optional<float[]> lastReferences = Optional.empty();
+  /** The outlook of the last request. */
+  private Optional<ReferenceLoads> lastReferences = Optional.empty();
 
   private int stepSeconds;
   private long newestEpochSecond;
@@ -132,8 +132,7 @@ final class HeadroomLearner {
       newestEpochSecond = Math.max(newestEpochSecond, grid.endEpochSecond());
       lastReferences = Optional.empty();
     } else if (task.quality().isComplete()) {
-      lastReferences =
-          learn(task, lastReferences.map(ReferenceLoads::unpacked)).map(ReferenceLoads::packed);
+      lastReferences = learn(task, lastReferences);
     }
   }
 
@@ -195,6 +194,7 @@ final class HeadroomLearner {
     int startup =
         (int) Math.ceil((double) task.startupSteps() * task.window().grid().stepSeconds() / step);
     restart(load, Math.max(untilEpochSecond, load.grid().startEpochSecond()));
+
     PastForecasts forecasts = new PastForecasts(rates, step, startup + 1);
     int points = RecurringSpikes.pointsNeeded(step);
     Optional<ReferenceLoads> references = Optional.empty();
@@ -207,7 +207,7 @@ final class HeadroomLearner {
       TimeGrid grid = new TimeGrid(load.grid().epochSecondAt(from), step, newest.length);
       references = learn(task.at(new LoadWindow(grid, newest), medians, startup), references);
     }
-    lastReferences = references.map(ReferenceLoads::packed);
+    lastReferences = references;
   }
 
   /** Begins with another series: what waits for its steps is dropped, the records stay. */
@@ -321,7 +321,7 @@ final class HeadroomLearner {
             : 0;
     needs.withMargin(Margin.of(task, slo.learning(), afterLosses));
     needs.forEvents();
-    needs.withFixedUse();
+
     needs.withHysteresis();
     needs.withStartingReplicas();
     needs.noneWhileIdle(peaks.highest());

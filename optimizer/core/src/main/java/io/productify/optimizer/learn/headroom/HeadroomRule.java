@@ -35,15 +35,7 @@ record HeadroomRule(Basis basis, double factor, int quantile) {
     /** The highest load that was reached on at least three of the last 14 days. */
     RECURRING_PEAK("the recurring peak load"),
     /** The level of the last hour, raised as the same minutes of earlier hours were. */
-    SAME_MINUTES("the load of the same minutes of earlier hours"),
-    /** The highest load around this time yesterday. */
-    YESTERDAY("the load of the same minutes yesterday"),
-    /** The median of the last three days, each as {@link #YESTERDAY}. */
-    THREE_DAYS("the load of the same minutes of the last 3 days"),
-    /** The highest load around this time a week ago. */
-    LAST_WEEK("the load of the same minutes last week"),
-    /** The mean of the last two weeks, each as {@link #LAST_WEEK}. */
-    TWO_WEEKS("the load of the same minutes of the last 2 weeks");
+    SAME_MINUTES("the load of the same minutes of earlier hours");
 
     private final String text;
 
@@ -80,12 +72,6 @@ record HeadroomRule(Basis basis, double factor, int quantile) {
     for (int quantile : new int[] {2, 6, 10, 13}) {
       for (double factor : new double[] {0.8, 1, 1.2}) {
         rules.add(new HeadroomRule(Basis.SAME_MINUTES, factor, quantile));
-      }
-      for (double factor : new double[] {1, 1.2}) {
-        rules.add(new HeadroomRule(Basis.YESTERDAY, factor, quantile));
-        rules.add(new HeadroomRule(Basis.THREE_DAYS, factor, quantile));
-        rules.add(new HeadroomRule(Basis.LAST_WEEK, factor, quantile));
-        rules.add(new HeadroomRule(Basis.TWO_WEEKS, factor, quantile));
       }
     }
     return List.copyOf(rules);

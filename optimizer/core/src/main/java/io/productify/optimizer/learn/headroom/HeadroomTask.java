@@ -43,35 +43,6 @@ public record HeadroomTask(
     Optional<Measurement> measured,
     OptionalDouble cpuShare) {
 
-  /** Creates a task whose served share is estimated. */
-  public HeadroomTask(
-      LoadWindow window,
-      ForecastTask.Past past,
-      double[] medians,
-      Pace pace,
-      double perReplica,
-      double mostServed,
-      int running,
-      double serviceLevel,
-      int windowDays,
-      double leastOffered,
-      DataQuality quality) {
-    this(
-        window,
-        past,
-        medians,
-        pace,
-        perReplica,
-        mostServed,
-        new Replicas(running, running),
-        serviceLevel,
-        windowDays,
-        leastOffered,
-        quality,
-        Optional.empty(),
-        OptionalDouble.empty());
-  }
-
   /**
    * The delays with which the count follows the load.
    *

@@ -1,5 +1,7 @@
 package io.productify.optimizer.learn.headroom;
 
+import static io.productify.optimizer.forecast.LocalCalendar.MINUTE_SECONDS;
+
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.load.MetricsWindow;
 import java.util.Arrays;
@@ -24,7 +26,6 @@ public record Margin(double requestsPerSecond, double afterLosses, String ground
   /** Until the headroom rules have a record, the load uses at most 90 % of the capacity. */
   public static final double LEAST_WHILE_LEARNING = 1 / 9.0;
 
-  private static final int MINUTE_SECONDS = 60;
   private static final int RECENT_SECONDS = 600;
   private static final double ROUNDING = 1e-9;
 

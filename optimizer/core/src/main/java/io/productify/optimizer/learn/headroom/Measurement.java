@@ -12,7 +12,6 @@ import java.util.function.DoubleUnaryOperator;
  *     by the capacity; empty if only the load above the capacity is
  * @param queued whether a queue holds the load until new replicas have started
  * @param usedShare the capacity as a share of what a replica may serve; the rest counts as margin
- * @param withFixedUse adds to a load the room that the fixed use of the resources takes
  * @param latency the second objective
  */
 public record Measurement(
@@ -20,5 +19,4 @@ public record Measurement(
     Optional<DoubleUnaryOperator> badShare,
     boolean queued,
     double usedShare,
-    DoubleUnaryOperator withFixedUse,
     Optional<LatencyObjective> latency) {}

@@ -1,5 +1,7 @@
 package io.productify.optimizer.learn.headroom;
 
+import static io.productify.optimizer.forecast.LocalCalendar.DAY_SECONDS;
+
 /**
  * Forecasts of a recorded load at each of its points, from the points before it alone. They are
  * cheap enough for weeks of load: the weighted mean of the newest values, and of yesterday and last
@@ -11,7 +13,7 @@ final class PastForecasts {
 
   private static final int METHODS = 4;
   private static final int NEWEST = 5;
-  private static final int DAY_SECONDS = 86_400;
+
   private static final int WEEK = 7;
   private static final double ERROR_WEIGHT = 0.005;
 

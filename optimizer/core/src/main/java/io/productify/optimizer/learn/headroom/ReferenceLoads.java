@@ -1,7 +1,7 @@
 package io.productify.optimizer.learn.headroom;
 
-import io.productify.optimizer.forecast.CalendarCursor;
-import io.productify.optimizer.forecast.LoadHistory;
+import static io.productify.optimizer.forecast.LocalCalendar.HOUR_SECONDS;
+
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.learn.headroom.HeadroomRule.Basis;
 import io.productify.optimizer.load.TimeGrid;
@@ -24,9 +24,7 @@ record ReferenceLoads(double[][] earlier, double[][] forecasts, double[] spikes,
   /** The number of rows of earlier loads and of forecasts. */
   static final int ROWS = BASES.length + HeadroomRule.QUANTILES.length;
 
-  private static final int SECONDS_AROUND = 300;
-  private static final int HOUR_SECONDS = 3600;
-  private static final int WEEK = 7;
+  private static final int RECENT_SECONDS = 300;
 
   /** A multiple of an earlier load ends at this many times the highest load of two weeks. */
   private static final double LARGEST_MULTIPLE = 2;
@@ -51,13 +49,12 @@ record ReferenceLoads(double[][] earlier, double[][] forecasts, double[] spikes,
     TimeGrid grid = window.grid();
     int stepSeconds = grid.stepSeconds();
     double newest = window.latest();
-    double ofMinutes = highest(window, SECONDS_AROUND);
+    double ofMinutes = highest(window, RECENT_SECONDS);
     double ofHour = highest(window, HOUR_SECONDS);
     double recurring = known.peaks().recurring();
     double usual = usual(window);
     double most = LARGEST_GROWTH * known.peaks().highest();
-    SameTime past =
-        new SameTime(task.past().history(), task.past().calendar().cursor(), stepSeconds);
+
     double[][] earlier = new double[BASES.length][];
     for (Basis basis : BASES) {
       double[] loads = new double[steps];
@@ -71,10 +68,6 @@ record ReferenceLoads(double[][] earlier, double[][] forecasts, double[] spikes,
               case RECURRING_PEAK -> recurring;
               case SAME_MINUTES ->
                   Math.min(most, usual * known.pattern().ratio(begin, stepSeconds));
-              case YESTERDAY -> past.daysAgo(1, begin);
-              case THREE_DAYS -> past.ofThreeDays(begin);
-              case LAST_WEEK -> past.daysAgo(WEEK, begin);
-              case TWO_WEEKS -> (past.daysAgo(WEEK, begin) + past.daysAgo(2 * WEEK, begin)) / 2;
             };
       }
       earlier[basis.row()] = loads;
@@ -82,7 +75,7 @@ record ReferenceLoads(double[][] earlier, double[][] forecasts, double[] spikes,
     return new ReferenceLoads(
         earlier,
         forecasts(task.medians(), known, steps),
-        known.spikes().expected(past.calendar(), grid, steps),
+        known.spikes().expected(task.past().calendar().cursor(), grid, steps),
         Math.max(newest, known.peaks().highest()));
   }
 
@@ -125,29 +118,6 @@ record ReferenceLoads(double[][] earlier, double[][] forecasts, double[] spikes,
     return highest;
   }
 
-  /** Looks up the load around the same local time on earlier days; 0 where it is not known. */
-  private record SameTime(LoadHistory history, CalendarCursor calendar, int stepSeconds) {
-
-    double daysAgo(int days, long begin) {
-      if (history.isEmpty()) {
-        return 0;
-      }
-      long then = calendar.sameTimeDaysAgo(begin, days);
-      double known = history.highest(then - SECONDS_AROUND, then + stepSeconds + SECONDS_AROUND);
-      return Double.isNaN(known) ? 0 : known;
-    }
-
-    /** Returns the median of the last three days. */
-    double ofThreeDays(long begin) {
-      double first = daysAgo(1, begin);
-      double second = daysAgo(2, begin);
-      double third = daysAgo(3, begin);
-      double highest = Math.max(first, Math.max(second, third));
-      double lowest = Math.min(first, Math.min(second, third));
-      return first + second + third - highest - lowest;
-    }
-  }
-
   /** Returns the requests per second that replicas must be able to serve in a step. */
   double need(HeadroomRule rule, int step) {
     double[] loads = earlier[rule.basis().row()];
@@ -177,41 +147,6 @@ record ReferenceLoads(double[][] earlier, double[][] forecasts, double[] spikes,
   /** Returns a row of earlier loads or of forecasts, not a copy. */
   double[] row(int row) {
     return row < earlier.length ? earlier[row] : forecasts[row - earlier.length];
-  }
-
-  /**
-   * Returns all numbers in one array, which takes a third of the memory. They are rounded down, so
-   * that a load of exactly one replica does not become two.
-   */
-  float[] packed() {
-    float[] packed = new float[(ROWS + 1) * steps() + 1];
-    int at = 0;
-    for (int row = 0; row <= ROWS; row++) {
-      for (double value : row < ROWS ? row(row) : spikes) {
-        packed[at++] = roundedDown(value);
-      }
-    }
-    packed[at] = roundedDown(peak);
-    return packed;
-  }
-
-  private static float roundedDown(double value) {
-    float nearest = (float) value;
-    return nearest > value ? Math.nextDown(nearest) : nearest;
-  }
-
-  /** Returns the outlook that was {@link #packed}. */
-  static ReferenceLoads unpacked(float[] packed) {
-    int steps = packed.length / (ROWS + 1);
-    double[][] rows = new double[ROWS + 1][steps];
-    for (int at = 0; at < packed.length - 1; at++) {
-      rows[at / steps][at % steps] = packed[at];
-    }
-    return new ReferenceLoads(
-        Arrays.copyOf(rows, BASES.length),
-        Arrays.copyOfRange(rows, BASES.length, ROWS),
-        rows[ROWS],
-        packed[packed.length - 1]);
   }
 
   /** Returns the number of steps. */

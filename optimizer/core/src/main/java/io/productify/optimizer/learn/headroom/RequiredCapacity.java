@@ -44,13 +44,6 @@ final class RequiredCapacity {
     }
   }
 
-  /** Adds the use that does not follow the load. */
-  void withFixedUse() {
-    task.measured()
-        .ifPresent(known ->
-            Arrays.setAll(needed, step -> known.withFixedUse().applyAsDouble(needed[step])));
-  }
-
   /**
    * Keeps running and starting replicas that are spare only by noise, or by a swing of the load.
    * The larger of the two tolerances counts.

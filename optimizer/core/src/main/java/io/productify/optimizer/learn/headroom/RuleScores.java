@@ -1,5 +1,7 @@
 package io.productify.optimizer.learn.headroom;
 
+import static io.productify.optimizer.forecast.LocalCalendar.HOUR_SECONDS;
+
 import io.productify.optimizer.learn.Checkpoint;
 import java.util.Arrays;
 
@@ -15,8 +17,6 @@ final class RuleScores {
 
   /** After two weeks a record counts half. */
   private static final double KEPT_EACH_HOUR = Math.pow(0.5, 1.0 / (14 * 24));
-
-  private static final int HOUR_SECONDS = 3600;
 
   /** Each allowance that a rule overspends is worth replicas for this many times the load. */
   private static final double MISSED_PRICE = 3.0;

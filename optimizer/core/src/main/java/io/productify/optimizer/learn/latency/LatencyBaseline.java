@@ -1,5 +1,8 @@
 package io.productify.optimizer.learn.latency;
 
+import static io.productify.optimizer.forecast.LocalCalendar.DAY_SECONDS;
+import static io.productify.optimizer.forecast.LocalCalendar.HOUR_SECONDS;
+
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.Slowness;
@@ -31,9 +34,6 @@ public record LatencyBaseline(Requests usual, Requests other, long epochSecond) 
 
   /** Failed requests are repeated less often; more of them are requests of another kind. */
   private static final double MAX_REPEATED = 20;
-
-  private static final double HOUR_SECONDS = 3600;
-  private static final double DAY_SECONDS = 86_400;
 
   /** The seconds of a steady load that count, if they count half as much each day. */
   private static final double LASTING_SECONDS = DAY_SECONDS / Math.log(2);
@@ -157,7 +157,7 @@ public record LatencyBaseline(Requests usual, Requests other, long epochSecond) 
    * counts as one day at most, so that a few requests after it do not decide alone.
    */
   private LatencyBaseline with(Requests all, long at) {
-    double kept = Math.pow(0.5, Math.min(1, (at - epochSecond) / DAY_SECONDS));
+    double kept = Math.pow(0.5, Math.min(1, (double) (at - epochSecond) / DAY_SECONDS));
     Requests most = usual.times(kept);
     Requests rest = other.times(kept);
     Requests newest = all.withoutRepetitions(most);

@@ -1,5 +1,7 @@
 package io.productify.optimizer.learn.latency;
 
+import static io.productify.optimizer.forecast.LocalCalendar.HOUR_SECONDS;
+
 import io.productify.optimizer.learn.Checkpoint;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -15,7 +17,6 @@ public record UsualHours(List<Hour> hours) {
   public static final UsualHours NONE = new UsualHours(List.of());
 
   public static final int DAYS = 3;
-  public static final int HOUR_SECONDS = 3600;
 
   /** A slower hour begins so much earlier, and ends so much later. */
   private static final int OVERLAP_SECONDS = 600;

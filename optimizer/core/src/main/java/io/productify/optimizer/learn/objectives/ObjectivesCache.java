@@ -1,5 +1,8 @@
 package io.productify.optimizer.learn.objectives;
 
+import static io.productify.optimizer.forecast.LocalCalendar.HOUR_SECONDS;
+import static io.productify.optimizer.forecast.LocalCalendar.MINUTE_SECONDS;
+
 import io.productify.optimizer.learn.objectives.LatencyCapacity.Estimate;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.ObjectiveSource;
@@ -27,9 +30,6 @@ public final class ObjectivesCache implements Objectives.Source {
 
   /** A first capacity comes from a whole week, as that of the report does. */
   private static final int WEEK_POINTS = 7 * 86_400 / LatencyCapacity.STEP_SECONDS;
-
-  private static final int HOUR_SECONDS = 3600;
-  private static final int MINUTE_SECONDS = 60;
 
   private final ObjectiveSource source;
 

@@ -77,10 +77,6 @@ final class PastAnswers {
     return new Median().evaluate(known) + 1 - serviceLevel / 100;
   }
 
-  boolean isGood(int point) {
-    return at(point) == Verdict.GOOD;
-  }
-
   Verdict at(int point) {
     boolean measured =
         failed[point] >= 0 && (latency.isEmpty() || seconds[point] > shortestSeconds);

@@ -1,5 +1,6 @@
 package io.productify.optimizer.learn.objectives;
 
+import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.learn.latency.Noise;
 import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.load.Slowness;
@@ -14,7 +15,7 @@ import org.apache.commons.math3.stat.descriptive.rank.Median;
 /** Reads the {@link UsualHours} from those points of a history at which replicas had room. */
 final class PastHours {
 
-  private static final int HOUR_POINTS = UsualHours.HOUR_SECONDS / LatencyCapacity.STEP_SECONDS;
+  private static final int HOUR_POINTS = LocalCalendar.HOUR_SECONDS / LatencyCapacity.STEP_SECONDS;
 
   /** Chance puts no larger share of the points above a limit. */
   private static final double FEW_POINTS = 0.02;
@@ -117,7 +118,7 @@ final class PastHours {
 
   private long hourOf(int point) {
     return (history.grid().startEpochSecond() + (2L * point - 1) * history.grid().stepSeconds() / 2)
-        / UsualHours.HOUR_SECONDS;
+        / LocalCalendar.HOUR_SECONDS;
   }
 
   private double rate(int point) {

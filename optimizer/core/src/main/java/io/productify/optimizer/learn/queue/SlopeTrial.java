@@ -45,7 +45,7 @@ public record SlopeTrial(ScaleUpTest test) {
     }
     return serving == 0 || serving < now.ordered()
         ? this
-        : new SlopeTrial(test.with(Trial.NONE).begun(reading, allowed));
+        : new SlopeTrial(test.with(Trial.NONE).doubled(reading, allowed));
   }
 
   private static double waitingAt(Backlog backlog, int time) {

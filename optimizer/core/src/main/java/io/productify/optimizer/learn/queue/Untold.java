@@ -1,5 +1,7 @@
 package io.productify.optimizer.learn.queue;
 
+import static io.productify.optimizer.forecast.LocalCalendar.DAY_SECONDS;
+
 import io.productify.optimizer.learn.Checkpoint;
 import java.util.List;
 import java.util.function.Predicate;
@@ -11,8 +13,6 @@ import java.util.stream.Stream;
 public record Untold(List<Day> days) {
 
   static final Untold NONE = new Untold(List.of());
-
-  private static final int DAY_SECONDS = 86_400;
 
   /**
    * The untold seconds of one day.

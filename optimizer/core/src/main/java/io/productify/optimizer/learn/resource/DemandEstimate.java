@@ -4,8 +4,8 @@ import io.productify.optimizer.learn.Checkpoint;
 import java.util.Optional;
 
 /**
- * Estimates the {@link Resource.Demand} of one resource: the use of the last minutes, without the
- * {@link FixedUse}, divided by their requests. Immutable.
+ * Estimates the demand of a request for one resource: the use of the last minutes, divided by their
+ * requests. Idle use counts too, which errs towards more replicas. Immutable.
  *
  * @param key the hash of the resource's name
  * @param recent an exponentially weighted sum of the last minutes
@@ -20,7 +20,6 @@ public record DemandEstimate(
     int key,
     Usage recent,
     Usage usual,
-    FixedUse fixed,
     double held,
     long seenEpochSecond,
     long fullEpochSecond,
@@ -39,34 +38,25 @@ public record DemandEstimate(
    */
   private static final double MOST_RISE = 2;
 
-  /**
-   * A fixed use of more than this share hides the demand, while the load is below this share of the
-   * usual one.
-   */
-  private static final double HIDING_SHARE = 0.5;
-
   /** A fall beyond this factor is no noise, and is followed at once. */
   private static final double MOST_HELD = 1.25;
 
   /** Demands within this factor are the same. */
   private static final double SAME_DEMAND = 1.1;
 
-  private static final double MOST_FIXED = 0.9;
-
   static DemandEstimate unknown(int key) {
-    return new DemandEstimate(key, Usage.NONE, Usage.NONE, FixedUse.NONE, 0, 0, 0, false);
+    return new DemandEstimate(key, Usage.NONE, Usage.NONE, 0, 0, 0, false);
   }
 
   /** Adds a measurement. The first one after the resource was full replaces the recent ones. */
   public DemandEstimate after(Usage newest) {
     double age = newest.seconds() / RECENT_SECONDS;
     double kept = outdated ? 0 : Math.exp(-Math.min(age, newest.requests() / TELLING_REQUESTS));
-    double most = fixed.value() * newest.seconds() + highest(newest) * newest.requests();
+    double most = highest(newest) * newest.requests();
     return new DemandEstimate(
             key,
             recent.plus(newest, kept),
             usual.plus(newest.usingAtMost(most), Math.exp(-newest.seconds() / USUAL_SECONDS)),
-            fixed.after(newest),
             held,
             seenEpochSecond,
             fullEpochSecond,
@@ -78,13 +68,12 @@ public record DemandEstimate(
   private DemandEstimate holding(double kept) {
     double now = recent.use() > 0 && usual.use() > 0 ? measured() : 0;
     double next = Math.min(MOST_HELD * now, now + kept * Math.max(0, held - now));
-    return new DemandEstimate(
-        key, recent, usual, fixed, next, seenEpochSecond, fullEpochSecond, outdated);
+    return new DemandEstimate(key, recent, usual, next, seenEpochSecond, fullEpochSecond, outdated);
   }
 
   /** A full resource hides a part of the load, and so of the demand. */
   public DemandEstimate fullAt(long epochSecond) {
-    return new DemandEstimate(key, recent, usual, fixed, held, seenEpochSecond, epochSecond, true);
+    return new DemandEstimate(key, recent, usual, held, seenEpochSecond, epochSecond, true);
   }
 
   /**
@@ -94,27 +83,17 @@ public record DemandEstimate(
   public DemandEstimate asUsual() {
     double kept = 1 / Math.max(1, usual.seconds());
     return new DemandEstimate(
-            key,
-            usual.plus(Usage.NONE, kept),
-            usual,
-            fixed,
-            held,
-            seenEpochSecond,
-            fullEpochSecond,
-            false)
+            key, usual.plus(Usage.NONE, kept), usual, held, seenEpochSecond, fullEpochSecond, false)
         .holding(0);
   }
 
   public DemandEstimate seenAt(long epochSecond) {
-    return new DemandEstimate(
-        key, recent, usual, fixed, held, epochSecond, fullEpochSecond, outdated);
+    return new DemandEstimate(key, recent, usual, held, epochSecond, fullEpochSecond, outdated);
   }
 
   /** Returns the present demand; empty until requests have used the resource. */
-  public Optional<Resource.Demand> demand() {
-    double unexplained = (recent.use() - held * recent.requests()) / recent.seconds();
-    return Optional.of(new Resource.Demand(held, Math.max(0, Math.min(fixed.value(), unexplained))))
-        .filter(any -> held > 0);
+  public Optional<Double> demand() {
+    return Optional.of(held).filter(seconds -> seconds > 0);
   }
 
   /**
@@ -134,20 +113,12 @@ public record DemandEstimate(
   }
 
   private double measured() {
-    boolean hidden =
-        fixed.value() * recent.seconds() > HIDING_SHARE * recent.use()
-            && recent.load() < HIDING_SHARE * usual.load();
-    return hidden ? usualPerRequest() : Math.min(highest(recent), perRequest(recent));
+    return Math.min(highest(recent), recent.use() / recent.requests());
   }
 
   /** Returns the demand of a request in the last day; 0 if it is not known. */
   public double usualPerRequest() {
-    return usual.use() > 0 ? perRequest(usual) : 0;
-  }
-
-  private double perRequest(Usage usage) {
-    return (usage.use() - Math.min(MOST_FIXED * usage.use(), fixed.value() * usage.seconds()))
-        / usage.requests();
+    return usual.use() > 0 ? usual.use() / usual.requests() : 0;
   }
 
   private double highest(Usage usage) {
@@ -160,7 +131,6 @@ public record DemandEstimate(
         key,
         recent.exchange(state, "recent"),
         usual.exchange(state, "usual"),
-        fixed.exchange(state.part("fixed")),
         state.number("held", held),
         state.whole("seen", seenEpochSecond),
         state.whole("full", fullEpochSecond),

@@ -31,8 +31,6 @@ public record LateTokens(List<Bin> bins) {
   /** Prompts of one length behind a perfect balancer stay below this factor. */
   private static final double HIGHEST_FACTOR = 16;
 
-  private static final int BISECTIONS = 20;
-
   /** The requests at about one slack. */
   public record Bin(long index, double requests, double late) {
 
@@ -96,11 +94,7 @@ public record LateTokens(List<Bin> bins) {
 
   /** Returns where a falling function is 0, or else the nearer of 0 and a highest value. */
   private static double root(DoubleUnaryOperator falling, double highest) {
-    double middle = highest / 2;
-    for (int i = 0; i < BISECTIONS; i++) {
-      middle += Math.scalb(falling.applyAsDouble(middle) > 0 ? highest : -highest, -2 - i);
-    }
-    return middle;
+    return highest * Queueing.highest(share -> falling.applyAsDouble(share * highest) > 0);
   }
 
   private double sum(ToDoubleFunction<Bin> value) {

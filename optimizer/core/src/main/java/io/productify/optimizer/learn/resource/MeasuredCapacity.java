@@ -9,7 +9,6 @@ import java.util.function.ToDoubleFunction;
  * The rates that the resources of a replica allow. Each is the lowest of all resources, in requests
  * per second.
  *
- * @param load that of all replicas now
  * @param earlierTarget CPU at the target of the autoscaler that ran before, which is known to work
  * @param fullEpochSecond when a resource was last full; 0 if none has been
  * @param work that of a request by the resources, also by those without a limit
@@ -18,27 +17,21 @@ import java.util.function.ToDoubleFunction;
  */
 public record MeasuredCapacity(
     List<Resource> resources,
-    double load,
     Optional<Resource> earlierTarget,
     long fullEpochSecond,
     Work work,
     double openSeconds) {
   public static final MeasuredCapacity NONE =
-      new MeasuredCapacity(List.of(), 0, Optional.empty(), 0, Work.UNKNOWN, 0);
+      new MeasuredCapacity(List.of(), Optional.empty(), 0, Work.UNKNOWN, 0);
 
   /** Returns the resource that reaches its ceiling first. */
   public Optional<Resource> limiting() {
-    return resources.stream().min(Comparator.comparingDouble(each -> now(each, each.ceiling())));
+    return resources.stream().min(Comparator.comparingDouble(each -> each.rateAt(each.ceiling())));
   }
 
-  /** Returns the rate up to which all have room at this load; 0 if nothing is measured. */
+  /** Returns the rate up to which all have room; 0 if nothing is measured. */
   public double targetRate() {
-    return resources.isEmpty() ? 0 : lowest(each -> now(each, each.target()));
-  }
-
-  /** Returns the rate at which one reaches its ceiling at this load; infinite without any. */
-  public double ceilingRate() {
-    return lowest(each -> now(each, each.ceiling()));
+    return resources.isEmpty() ? 0 : lowest(each -> each.rateAt(each.target()));
   }
 
   /** Tells whether a resource has been full since a time, which explains waiting and errors. */
@@ -53,7 +46,7 @@ public record MeasuredCapacity(
         .anyMatch(each -> inProgress >= Resource.FULL * each.limit());
   }
 
-  /** Returns the highest capacity, apart from the fixed use; infinite without a resource. */
+  /** Returns the rate at which one reaches its ceiling; infinite without a resource. */
   public double highestCapacity() {
     return lowest(each -> each.rateAt(each.ceiling()));
   }
@@ -114,20 +107,6 @@ public record MeasuredCapacity(
                     each.rateAt(each.ceiling()) == capacity
                         || each.rateAt(each.target()) == capacity)
                 .findFirst());
-  }
-
-  /** Returns the load for which replicas of a capacity also have room for the fixed use. */
-  public double withFixedUse(double requestsPerSecond, double capacity) {
-    return resources.stream()
-        .filter(any -> requestsPerSecond > 0)
-        .mapToDouble(each ->
-            (requestsPerSecond + each.demand().fixedLoad())
-                * Math.min(1, capacity / each.rateAt(each.target())))
-        .reduce(requestsPerSecond, Math::max);
-  }
-
-  private double now(Resource resource, double utilization) {
-    return resource.demand().rateAt(utilization * resource.limit(), load);
   }
 
   private double lowest(ToDoubleFunction<Resource> rate) {

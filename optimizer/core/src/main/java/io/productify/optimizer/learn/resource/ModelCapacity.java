@@ -128,8 +128,7 @@ public record ModelCapacity(
             .min(Comparator.comparingDouble(Map.Entry::getValue))
             .orElseThrow();
     Resource gpu =
-        Resource.of("GPU", 1, replica.utilization(), new Resource.Demand(replica.demand(), 0))
-            .atMost(lowest.getValue());
+        Resource.of("GPU", 1, replica.utilization(), replica.demand()).atMost(lowest.getValue());
     return Optional.of(new ModelCapacity(gpu, lowest.getKey(), full, running, late, firstToken));
   }
 

@@ -25,7 +25,7 @@ public record Queueing(double slots) {
   /** Under any latency, requests may wait this share of their unloaded time. */
   private static final double LEAST_WAIT = 0.1;
 
-  private static final int BISECTIONS = 30;
+  private static final int BISECTIONS = 20;
 
   /** Returns the mean number of waiting requests at a utilization below 1. */
   double waiting(double utilization) {
@@ -62,7 +62,8 @@ public record Queueing(double slots) {
     return highest(utilization -> waiting(utilization) <= utilization * fullRate * seconds);
   }
 
-  private static double highest(DoublePredicate allowed) {
+  /** Returns the highest share from 0 to 1 that is allowed, by bisection. */
+  static double highest(DoublePredicate allowed) {
     double low = 0;
     double high = 1;
     for (int i = 0; i < BISECTIONS; i++) {

@@ -7,13 +7,14 @@ import java.util.Optional;
  * One resource of a replica, and the load that it allows by the utilization law:
  *
  * <pre>
- *   use of all replicas = demand of a request * requests per second + fixed use
+ *   use of all replicas = demand of a request * requests per second
  *   capacity            = target * limit / demand of a request
  * </pre>
  *
  * @param name for people, such as {@code CPU} or {@code threads}
  * @param limit the cores or slots of one replica
  * @param used those that are busy now
+ * @param demand the seconds for which a request uses one core or slot, above 0
  * @param target the utilization up to which requests hardly wait, or the one that the user has
  *     stated
  * @param ceiling the utilization that no plan exceeds
@@ -24,7 +25,7 @@ public record Resource(
     String name,
     double limit,
     double used,
-    Demand demand,
+    double demand,
     double target,
     double ceiling,
     boolean stated) {
@@ -40,34 +41,14 @@ public record Resource(
   /** From this utilization on a resource is full, and may hide a part of the load. */
   public static final double FULL = 0.95;
 
-  /**
-   * The use of a resource as a line over the load.
-   *
-   * @param perRequest the seconds for which a request uses one core or slot, above 0
-   * @param fixed the cores or slots of all replicas that do not follow the load, such as idle CPU
-   *     or a crawler
-   */
-  public record Demand(double perRequest, double fixed) {
-    /** Returns the requests per second that would use as much as the fixed use. */
-    public double fixedLoad() {
-      return fixed / perRequest;
-    }
-
-    /** Returns the requests per second of one replica that uses some slots, at a load of all. */
-    public double rateAt(double slots, double load) {
-      return slots / perRequest * (load > 0 ? load / (load + fixedLoad()) : 1);
-    }
-  }
-
   /** Returns a resource that may be used up to the highest utilization. */
-  public static Resource of(String name, double limit, double used, Demand demand) {
+  public static Resource of(String name, double limit, double used, double demand) {
     return new Resource(name, limit, used, demand, HIGHEST_UTILIZATION, HIGHEST_UTILIZATION, false);
   }
 
   /** Returns it with the target of the queueing formula. */
   public Resource queueing(double unloadedSeconds, Optional<LatencyObjective> latency) {
-    double allowed =
-        new Queueing(limit).target(limit / demand.perRequest, unloadedSeconds, latency);
+    double allowed = new Queueing(limit).target(limit / demand, unloadedSeconds, latency);
     return new Resource(name, limit, used, demand, Math.min(ceiling, allowed), ceiling, stated);
   }
 
@@ -91,13 +72,13 @@ public record Resource(
     return used / limit;
   }
 
-  /** Returns the requests per second that each further replica adds at a utilization. */
+  /** Returns the requests per second of one replica at a utilization. */
   public double rateAt(double utilization) {
-    return utilization * limit / demand.perRequest;
+    return utilization * limit / demand;
   }
 
-  /** Returns the utilization at which each further replica adds a rate. */
+  /** Returns the utilization of one replica at a rate. */
   public double utilizationAt(double rate) {
-    return rate * demand.perRequest / limit;
+    return rate * demand / limit;
   }
 }

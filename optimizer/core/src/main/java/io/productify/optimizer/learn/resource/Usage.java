@@ -24,10 +24,6 @@ public record Usage(double seconds, double requests, double use, double response
     return new Usage(seconds, requests, Math.min(use, most), responseSeconds);
   }
 
-  double load() {
-    return requests / seconds;
-  }
-
   double meanResponseSeconds() {
     return responseSeconds / requests;
   }

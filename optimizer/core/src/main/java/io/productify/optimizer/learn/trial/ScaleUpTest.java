@@ -3,20 +3,22 @@ package io.productify.optimizer.learn.trial;
 import io.productify.optimizer.learn.Checkpoint;
 
 /**
- * Doubles saturated replicas, round after round, because they hide how much capacity they lack.
- * Each kind of load supplies its own readings and its sign of saturation. Immutable.
+ * Adds replicas against saturation, round after round, for as long as they help. Each kind of load
+ * supplies its own readings and its sign of saturation. Immutable.
  *
  * @param trial the newest round
  * @param backoff the time after an ineffective round in which no other begins
  */
 public record ScaleUpTest(Trial trial, Backoff backoff) {
+
   public static final ScaleUpTest NONE = new ScaleUpTest(Trial.NONE, Backoff.NONE);
 
-  private static final int GROWTH = 2;
+  /** Saturated replicas hide how much capacity they lack, so their count grows by this factor. */
+  public static final int GROWTH = 2;
 
   /** Begins a round, unless one is open, the backoff holds, or no replica may be added. */
-  public ScaleUpTest begun(Trial.Reading now, Allowance allowed) {
-    int to = Math.min(allowed.most(), GROWTH * (now.replicas() + allowed.unready()));
+  public ScaleUpTest begun(Trial.Reading now, int replicas, Allowance allowed) {
+    int to = Math.min(allowed.most(), replicas);
     // The allowance knows of a round that has made it worse only from the next plan on.
     boolean justWorse = trial.madeItWorse() && trial.newestEpochSecond() == now.epochSecond();
     return isOpen() || justWorse || isPaused(now.epochSecond()) || to <= allowed.running()
@@ -24,20 +26,31 @@ public record ScaleUpTest(Trial trial, Backoff backoff) {
         : with(new Trial(now, to));
   }
 
-  /** Saturated replicas that die leave more load to the others, so their round doubles again. */
-  public ScaleUpTest afterADeath(Allowance allowed) {
-    return isOpen()
-        ? with(trial.raisedTo(Math.min(allowed.most(), GROWTH * GROWTH * trial.from())))
-        : this;
+  /** Does the same for saturated replicas, among which the unready ones count. */
+  public ScaleUpTest doubled(Trial.Reading now, Allowance allowed) {
+    return begun(now, GROWTH * (now.replicas() + allowed.unready()), allowed);
+  }
+
+  /**
+   * Judges the open round. Cold replicas may be full and slow, so only its end shows that it made
+   * things worse.
+   *
+   * @param saturated whether the sign of saturation is still there
+   * @param patienceSeconds the time in which new replicas must help
+   */
+  public ScaleUpTest judged(Trial.Reading now, boolean saturated, int patienceSeconds) {
+    Trial next = trial.after(now, 0, patienceSeconds);
+    if (next.result() != Trial.Result.IN_VAIN || !saturated) {
+      return new ScaleUpTest(next, next.hasHelped() ? Backoff.NONE : backoff);
+    }
+    Trial ended = next.unlessWorse(now);
+    return new ScaleUpTest(
+        ended,
+        ended.madeItWorse() ? backoff : backoff.repeated(now.epochSecond(), Backoff.FIRST_SECONDS));
   }
 
   public ScaleUpTest with(Trial next) {
     return new ScaleUpTest(next, backoff);
-  }
-
-  /** Ends the backoff. */
-  public ScaleUpTest resumed() {
-    return new ScaleUpTest(trial, Backoff.NONE);
   }
 
   public boolean isOpen() {

@@ -180,7 +180,7 @@ public record Trial(
             state.whole("since", before.epochSecond),
             (int) state.whole("from", from()),
             state.number("throughput", before.throughput),
-            1),
+            state.number("symptom", before.symptom)),
         (int) state.whole("to", to),
         state.whole("complete", completeEpochSecond),
         state.whole("newest", newestEpochSecond),

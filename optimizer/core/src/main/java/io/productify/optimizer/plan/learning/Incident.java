@@ -1,10 +1,10 @@
 package io.productify.optimizer.plan.learning;
 
-import io.productify.optimizer.learn.cpu.Saturation;
 import io.productify.optimizer.learn.queue.QueueState;
 import io.productify.optimizer.learn.resource.ModelWindow;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.plan.engine.Plan;
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -34,17 +34,37 @@ public record Incident(String symptom, Outlook outlook) {
   }
 
   /**
-   * @param cpuLimit with its unit
+   * Returns saturated replicas as an incident. The limit of their CPU has a unit, such as cores.
    */
-  static Optional<Incident> of(Saturation saturation, Saturation.Snapshot use, String cpuLimit) {
-    return saturation
-        .remark(use)
-        .map(any ->
+  static Optional<Incident> of(
+      UtilizationGuard guard, UtilizationGuard.Reading reading, double cpuLimit, String unit) {
+    UtilizationGuard.Use use = reading.fullest();
+    String size =
+        " of %s %s"
+            .formatted(
+                Double.isFinite(cpuLimit) ? ResponseTimes.twoDigits(cpuLimit) : "some", unit);
+    return remark(guard, reading)
+        .map(_ ->
             new Incident(
                 "replicas have reached their "
-                    + use.limit()
-                    + (use.resource().equals(Resource.CPU) ? " of " + cpuLimit : ""),
-                !saturation.test().isOpen() && !saturation.hidesLoad(use)));
+                    + use.limitName()
+                    + (use.name().equals(Resource.CPU) ? size : ""),
+                !guard.test().isOpen() && !guard.hidesLoad(reading)));
+  }
+
+  /** Says what is done about saturated replicas; empty if they are not. */
+  static Optional<String> remark(UtilizationGuard guard, UtilizationGuard.Reading reading) {
+    String limit = reading.fullest().limitName();
+    if (guard.againstSaturation().isOpen()) {
+      return Optional.of(
+          "warm replicas have reached their %s: trying whether %d replicas help"
+              .formatted(limit, guard.test().replicas()));
+    }
+    return Optional.of(
+            guard.hidesLoad(reading)
+                ? "warm replicas are at their %s, which hides the true load".formatted(limit)
+                : "a container is at its %s, and more replicas did not help".formatted(limit))
+        .filter(_ -> reading.fullest().isSaturated());
   }
 
   /** Returns the backlog of model servers, if they had one in the last seconds. */
@@ -58,11 +78,6 @@ public record Incident(String symptom, Outlook outlook) {
                         Math.round(servers.waiting()),
                         ResponseTimes.twoDigits(servers.firstTokenSeconds())),
                 Outlook.OPEN));
-  }
-
-  /** Formats the limit of a replica's CPU. */
-  static String cpuLimit(double cores, String unit) {
-    return (Double.isFinite(cores) ? ResponseTimes.twoDigits(cores) : "some") + " " + unit;
   }
 
   /** A backlog is one once it has used half of the promised time. */

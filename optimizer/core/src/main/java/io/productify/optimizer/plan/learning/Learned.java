@@ -1,18 +1,20 @@
 package io.productify.optimizer.plan.learning;
 
+import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
-import io.productify.optimizer.learn.latency.UsualHours;
 import io.productify.optimizer.learn.outcomes.Abandonment;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.ShedLoad;
 import io.productify.optimizer.learn.queue.LearnedQueue;
 import io.productify.optimizer.learn.resource.LearnedDemands;
 import io.productify.optimizer.learn.trial.Contention;
+import io.productify.optimizer.learn.trial.ScaleUpTest;
 import io.productify.optimizer.plan.safety.Rollback;
 import io.productify.optimizer.plan.safety.SafetyState;
+import io.productify.optimizer.plan.safety.UtilizationGuard;
 import io.productify.optimizer.plan.safety.VanishedLoad;
 import java.time.Instant;
 import java.util.List;
@@ -61,7 +63,7 @@ public record Learned(
   /** Tells whether the history would give an older application its baseline. */
   boolean lacksHours(Instant now) {
     return capacity.lacksHours()
-        && now.getEpochSecond() - intervals.firstEpochSecond() > UsualHours.HOUR_SECONDS;
+        && now.getEpochSecond() - intervals.firstEpochSecond() > LocalCalendar.HOUR_SECONDS;
   }
 
   boolean mayRecall(Instant now) {
@@ -129,6 +131,8 @@ public record Learned(
         safety.deaths().revision(),
         safety.contention().hold(),
         safety.contention().trial().to(),
+        safety.utilization().test().replicas(),
+        safety.utilization().test().backoff(),
         cpu.revision(),
         demands.revision());
   }
@@ -145,6 +149,9 @@ public record Learned(
 
     if (cpu.revision() != NONE.cpu.revision()) {
       cpu.exchange(document.part("cpu"));
+    }
+    if (!safety.utilization().test().equals(ScaleUpTest.NONE)) {
+      safety.utilization().exchange(document.part("cpu.saturation"));
     }
     if (!demands.equals(NONE.demands)) {
       demands.exchange(document.part("resources"));
@@ -186,7 +193,12 @@ public record Learned(
             safety.deaths().exchange(document.part("safety.deaths")),
             safety.memory(),
             Contention.NONE.exchange(document.part("safety.contention")),
-            safety.utilization(),
+            new UtilizationGuard(
+                    safety.utilization().counts(),
+                    ScaleUpTest.NONE,
+                    true,
+                    safety.utilization().calm())
+                .exchange(document.part("cpu.saturation")),
             safety.established()),
         NONE.cpu.exchange(document.part("cpu")),
         NONE.demands.exchange(document.part("resources")));

@@ -8,6 +8,7 @@ import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.engine.Plan;
 import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafePlan;
 import io.productify.optimizer.plan.safety.SafetyState;
@@ -96,7 +97,8 @@ public record Lesson(
         context.request().reported().rollingOut()
             && Orchestrator.ofSource(context.request().check().source()) == Orchestrator.KUBERNETES;
     int withCold = rollingOut ? (int) Math.ceil((1 + ROLLOUT_SHARE) * load.latest() / each) : 0;
-    return with(next.safety(), List.of(Floor.ofARollout(context.inOneOrder(withCold, fleet))))
+    return with(
+            next.safety(), List.of(new Floor(context.inOneOrder(withCold, fleet), Cause.ROLLOUT)))
         .holdingAVanishedLoad(context, fleet, load, each);
   }
 

@@ -21,6 +21,7 @@ import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.ModelReason;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.List;
@@ -85,11 +86,19 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
               load,
               reading.blindSpots());
       MeasuredLoad tokens = lesson.need().work(load);
-      return new ScaleUps(asked, fleet, learned.safety())
+      ScaleUps scaleUps = new ScaleUps(asked, fleet, learned.safety());
+      UtilizationGuard.Reading unmeasured =
+          new UtilizationGuard.Reading(
+              asked.now().getEpochSecond(), List.of(), 0, UtilizationGuard.OtherTest.NONE);
+      return scaleUps
           .checked(
               lesson,
-              UtilizationGuard.Reading.of(
-                  tokens.latest(), lesson.need().perReplica().orElseThrow()))
+              UtilizationGuard.NONE,
+              unmeasured,
+              new UtilizationGuard.Allowed(
+                  tokens.latest(),
+                  lesson.need().perReplica().orElseThrow(),
+                  _ -> Double.POSITIVE_INFINITY))
           .withFloorsOfTheLoad(asked, fleet.withAtLeastOne(), tokens, Double.POSITIVE_INFINITY);
     });
   }
@@ -173,9 +182,10 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
                         capacity.map(known -> batching.with(known.firstToken())).orElse(batching))),
         need,
         List.of(
-            Floor.ofSlowResponses(backlog ? standing : 0),
-            Floor.ofUnmeasuredUse(
-                stale || (capacity.isEmpty() && tokens.latest() > 0) ? standing : 0)),
+            new Floor(backlog ? standing : 0, Cause.OVERLOADED),
+            new Floor(
+                stale || (capacity.isEmpty() && tokens.latest() > 0) ? standing : 0,
+                Cause.UNMEASURED)),
         read.newest.staleness(read.window),
         Optional.of(
             new Measurement(
@@ -185,7 +195,6 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
                 capacity.<DoubleUnaryOperator>map(known -> known::avoidableShare),
                 false,
                 1,
-                DoubleUnaryOperator.identity(),
                 Optional.empty())),
         new Lesson.Remarks(
             Optional.empty(),

@@ -25,10 +25,10 @@ import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -162,7 +162,7 @@ final class QueueLearning {
             learned.with(
                 next, startup, new LearnedQueue(learner, consumersEach, overflow, untold, slope)),
             new QueueNeed(context, queue, late.untold(untold, promised)),
-            floors(floor, full, slope),
+            List.of(floor(floor, full, slope)),
             DataQuality.ofInput(doubt()),
             Optional.of(
                 new Measurement(
@@ -170,7 +170,6 @@ final class QueueLearning {
                     Optional.of(queue.lateShare(timing.reactionSeconds())),
                     true,
                     1,
-                    DoubleUnaryOperator.identity(),
                     Optional.empty())),
             new Lesson.Remarks(
                 Optional.empty(), remarks(), items.blindSpots(), 0, Incident.ofQueue(queue)));
@@ -290,19 +289,15 @@ final class QueueLearning {
         isCounted ? learner.isInVain(now) : slope.test().isPaused(now));
   }
 
-  private List<Floor> floors(
-      BacklogFloor floor, Optional<WorkerCapacity.Waiting> full, SlopeTrial slope) {
-    if (!isCounted) {
-      return List.of(Floor.ofABacklog(useful(slope.test().replicas())));
+  private Floor floor(BacklogFloor floor, Optional<WorkerCapacity.Waiting> full, SlopeTrial slope) {
+    if (isCounted && (floor.queue().inVain() || full.isEmpty())) {
+      return new Floor(floor.withRoom(running), Cause.DROPPED_ITEMS);
     }
-    if (floor.queue().inVain()) {
-      return List.of(Floor.ofDroppedItems(floor.withRoom(running)));
-    }
-    return List.of(
-        full.map(
-                waiting -> floor.whileFull(running, timing.reactionSeconds(), waiting.nearlyLate()))
-            .map(Floor::ofABacklog)
-            .orElseGet(() -> Floor.ofDroppedItems(floor.withRoom(running))));
+    int workers =
+        isCounted
+            ? floor.whileFull(running, timing.reactionSeconds(), full.orElseThrow().nearlyLate())
+            : useful(slope.test().replicas());
+    return new Floor(workers, Cause.CATCHING_UP, "they work off a backlog");
   }
 
   private Booking booking(

@@ -2,10 +2,10 @@ package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
+import io.productify.optimizer.learn.cpu.CpuLimit;
 import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.cpu.ExpensiveHours;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
-import io.productify.optimizer.learn.cpu.Saturation;
 import io.productify.optimizer.learn.outcomes.Interval;
 import io.productify.optimizer.learn.outcomes.ServingReplicas;
 import io.productify.optimizer.learn.outcomes.WindowMeans;
@@ -16,6 +16,7 @@ import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.learn.resource.Usage;
 import io.productify.optimizer.learn.resource.Work;
+import io.productify.optimizer.learn.trial.ScaleUpTest;
 import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.ResourceUse;
@@ -26,12 +27,15 @@ import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.CpuReason;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
-import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.UtilizationGuard;
+import io.productify.optimizer.plan.safety.UtilizationGuard.OtherTest;
+import io.productify.optimizer.plan.safety.UtilizationGuard.Use;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -76,11 +80,12 @@ final class ReplicaResources {
   private final Pools pools;
   private final List<ResourceUse> pooled;
   private final long end;
-  private final LearnedCpu before;
+  private final UtilizationGuard before;
   private final boolean isPoolHidden;
   private final boolean isFlat;
-  private final Saturation.Snapshot fullest;
-  private final Saturation saturation;
+  private final UtilizationGuard.Reading reading;
+  private final UtilizationGuard guard;
+  private final CpuLimit cpuLimit;
   private final LearnedDemands demands;
 
   ReplicaResources(Asked asked, Learned learned, ResourceReadings series, Requests requests) {
@@ -108,7 +113,7 @@ final class ReplicaResources {
         requests.kind.findsCapacity()
             ? pools.all().stream().filter(pool -> used(pool) >= 0).toList()
             : List.of();
-    this.before = learned.cpu();
+    this.before = learned.safety().utilization();
     // A pool whose series are missing for some minutes is still known.
     this.isPoolHidden =
         !requests.kind.seesWaiting()
@@ -117,23 +122,20 @@ final class ReplicaResources {
     InferredUse inferred = new InferredUse(requests, asked.fleet.running(), wasFull());
     Optional<HiddenPool> hidden = isPoolHidden ? Optional.of(inferred.pool()) : Optional.empty();
     this.isFlat = hidden.filter(pool -> pool.isSaturated(asked.fleet.running())).isPresent();
-    this.fullest =
-        fullest(
-            hidden
-                .map(pool -> learned.capacity().fullWorkers(pool.noise()))
-                .map(full ->
-                    Math.max(isFlat ? 1 : 0, inferred.ofThePool(full, since(LAG_SECONDS).most())))
-                .or(() ->
-                    requests.kind.countsErrors()
-                        ? Optional.empty()
-                        : Optional.of(inferred.byResponseTime())));
-    double answers =
-        interval().map(each -> each.requests() - each.bad()).orElse(times().requestsPerSecond());
-    Saturation known =
-        requests.died
-            ? before.saturation().with(before.saturation().test().afterADeath(scaleUps.allowance()))
-            : before.saturation();
-    this.saturation = known.after(fullest, situation(scaleUps, answers));
+    Optional<Double> inferredShare =
+        hidden
+            .map(pool -> learned.capacity().fullWorkers(pool.noise()))
+            .map(full ->
+                Math.max(isFlat ? 1 : 0, inferred.ofThePool(full, since(LAG_SECONDS).most())))
+            .or(() ->
+                requests.kind.countsErrors()
+                    ? Optional.empty()
+                    : Optional.of(inferred.byResponseTime()));
+    this.reading = reading(learned, inferredShare);
+    this.guard =
+        scaleUps.tested(requests.died ? before.afterADeath(scaleUps.allowance()) : before, reading);
+    this.cpuLimit =
+        learned.cpu().limit().after(cpu, before.againstSaturation().trial(), saturation().trial());
     this.demands =
         learned
             .demands()
@@ -144,11 +146,6 @@ final class ReplicaResources {
                             .map(each -> ofPool(each, learned.demands().of(Pools.keyOf(each)))))
                     .toList(),
                 end);
-  }
-
-  static Saturation.Situation situation(ScaleUps scaleUps, double work) {
-    return new Saturation.Situation(
-        work, scaleUps.allowance(), Trial.SETTLING_SECONDS + scaleUps.context().startupSeconds());
   }
 
   private ResponseTimes times() {
@@ -164,19 +161,39 @@ final class ReplicaResources {
   }
 
   /**
-   * A proxy sees the queue of a full pool, so only that of the replicas' own counter is watched.
+   * A proxy sees the queue of a full pool, so only that of the replicas' own counter hides a load.
    */
-  private Saturation.Snapshot fullest(Optional<Double> inferredShare) {
-    return Stream.concat(
-            pooled.stream()
-                .filter(any -> !requests.kind.seesWaiting())
-                .map(pool -> use(pool.name(), lasting(pool))),
-            inferredShare.stream().map(share -> use("busy workers", share)))
-        .reduce(scaleUps.use(cpu), (one, other) -> other.share() >= one.share() ? other : one);
+  private UtilizationGuard.Reading reading(Learned learned, Optional<Double> inferredShare) {
+    double limit = learned.cpu().limit().cores(cpu);
+    double ceiling =
+        limits(learned.demands(), learned.cpu().limit())
+            .ofCpu()
+            .map(each -> each.ceiling() * each.limit())
+            .orElse(cpu.highestShare() * limit);
+    int replicas = since(LAG_SECONDS).fewest();
+    List<Use> uses = new ArrayList<>(List.of(scaleUps.use(cpu, ceiling, limit)));
+    for (ResourceUse pool : pooled) {
+      uses.add(
+          new Use(
+              pool.name(),
+              replicas,
+              used(pool),
+              lasting(pool) * pool.limit(),
+              Resource.HIGHEST_UTILIZATION * pool.limit(),
+              pool.limit(),
+              requests.kind.seesWaiting() ? 0 : lasting(pool)));
+    }
+    inferredShare.ifPresent(share -> uses.add(Use.ofAShare("busy workers", replicas, share)));
+    OtherTest ended = requests.unrelieved ? OtherTest.INEFFECTIVE : OtherTest.NONE;
+    return new UtilizationGuard.Reading(
+        end,
+        uses,
+        interval().map(each -> each.requests() - each.bad()).orElse(times().requestsPerSecond()),
+        learned.capacity().isTrying() ? OtherTest.OPEN : ended);
   }
 
-  private Saturation.Snapshot use(String resource, double share) {
-    return new Saturation.Snapshot(resource, end, since(LAG_SECONDS).fewest(), share, 0);
+  private ScaleUpTest saturation() {
+    return guard.againstSaturation();
   }
 
   /** Tells whether requests may wait in front of a pool whose size is not known. */
@@ -186,11 +203,11 @@ final class ReplicaResources {
 
   /** Lets the learner follow the test against a full resource. */
   void tell(CapacityLearner learner) {
-    if (saturation.test().isOpen() && !before.saturation().test().isOpen()) {
+    if (saturation().isOpen() && !before.againstSaturation().isOpen()) {
       learner.clearVerdict(end);
     }
     learner.follow(
-        saturation.test().trial(),
+        saturation().trial(),
         isFlat,
         interval().map(Interval::reading).orElse(Trial.Reading.NONE).throughput());
   }
@@ -217,7 +234,7 @@ final class ReplicaResources {
   }
 
   private boolean wasFull() {
-    return before.saturation().test().isOpen() || before.saturation().test().isPaused(end);
+    return before.againstSaturation().isOpen() || before.againstSaturation().isPaused(end);
   }
 
   private double[] newest(double[] points, int seconds) {
@@ -234,14 +251,14 @@ final class ReplicaResources {
 
   private DemandEstimate ofCpu(DemandEstimate known) {
     if (cpu.isFull()) {
-      return saturation.test().isPaused(end) ? known.asUsual() : known.fullAt(end);
+      return saturation().isPaused(end) ? known.asUsual() : known.fullAt(end);
     }
     return measured(known, cpu.steadyCores(), true);
   }
 
   private DemandEstimate ofPool(ResourceUse pool, DemandEstimate known) {
     boolean full = lasting(pool) >= Resource.FULL;
-    if (requests.unrelieved || (full && saturation.test().isPaused(end))) {
+    if (requests.unrelieved || (full && saturation().isPaused(end))) {
       return known.asUsual();
     }
     ServingReplicas serving = requests.newest.intervals().serving();
@@ -276,10 +293,14 @@ final class ReplicaResources {
   }
 
   private ResourceLimits limits() {
+    return limits(demands, cpuLimit);
+  }
+
+  private ResourceLimits limits(LearnedDemands known, CpuLimit limit) {
     return new ResourceLimits(
         parameters,
-        demands,
-        new ResourceLimits.Cpu(cpu, request(), saturation.limit(cpu)),
+        known,
+        new ResourceLimits.Cpu(cpu, request(), limit.cores(cpu)),
         times().baselineSeconds(),
         requests.kind.seesWaiting());
   }
@@ -292,7 +313,6 @@ final class ReplicaResources {
                 pooled.stream()
                     .flatMap(pool -> limits.of(pool, used(pool), pools.imbalance()).stream()))
             .toList(),
-        times().requestsPerSecond(),
         limits.earlierTarget(),
         demands.fullEpochSecond(),
         new Work(
@@ -311,38 +331,19 @@ final class ReplicaResources {
   }
 
   /**
-   * Returns the measurements for the {@link UtilizationGuard}.
+   * Adds the floors of the {@link UtilizationGuard} to a lesson.
    *
    * @param allowedRate the requests per second that a replica may be given
-   * @param trying whether another scale-up test is open
    */
-  UtilizationGuard.Reading reading(double load, double allowedRate, boolean trying) {
-    double limit = saturation.limit(cpu);
-    double ceiling =
-        limits()
-            .ofCpu()
-            .map(each -> each.ceiling() * each.limit())
-            .orElse(cpu.highestShare() * limit);
-    Stream<UtilizationGuard.Use> ofCpu =
-        cpu.warmCores().stream()
-            .mapToObj(cores ->
-                new UtilizationGuard.Use(
-                    CPU, cores, cpu.lastingCores(), useAt(allowedRate, CPU), ceiling, limit));
-    Stream<UtilizationGuard.Use> ofPools =
-        pooled.stream()
-            .map(pool ->
-                new UtilizationGuard.Use(
-                    pool.name(),
-                    used(pool),
-                    lasting(pool) * pool.limit(),
-                    useAt(allowedRate, Pools.keyOf(pool)),
-                    Resource.HIGHEST_UTILIZATION * pool.limit(),
-                    pool.limit()));
-    return new UtilizationGuard.Reading(
-        load,
-        allowedRate,
-        Stream.concat(ofCpu, ofPools).toList(),
-        scaleUps.tests(saturation, trying, requests.unrelieved));
+  Lesson checked(Lesson lesson, double load, double allowedRate) {
+    Map<String, String> keys =
+        pooled.stream().collect(Collectors.toMap(ResourceUse::name, Pools::keyOf, (one, _) -> one));
+    return scaleUps.checked(
+        lesson,
+        guard,
+        reading,
+        new UtilizationGuard.Allowed(
+            load, allowedRate, name -> useAt(allowedRate, keys.getOrDefault(name, name))));
   }
 
   /** Returns the use of a resource by one replica at a rate; infinite until its demand is known. */
@@ -350,8 +351,7 @@ final class ReplicaResources {
     return demands
         .of(resource)
         .demand()
-        .map(demand ->
-            rate * demand.perRequest() + demand.fixed() / Math.max(1, asked.fleet.running()))
+        .map(demand -> rate * demand)
         .orElse(Double.POSITIVE_INFINITY);
   }
 
@@ -380,18 +380,16 @@ final class ReplicaResources {
     double coresEach =
         Math.min(
             usualRate * estimate.usualPerRequest(),
-            Resource.HIGHEST_UTILIZATION * saturation.limit(cpu));
-    return estimate
-        .demand()
-        .filter(any -> coresEach > 0)
-        .map(demand -> new ExpensiveHours(asked.past, series.cpuHistory(), demand.fixed()))
-        .map(hours -> hours.replicas(context.now().getEpochSecond(), ahead, coresEach))
-        .orElse(0);
+            Resource.HIGHEST_UTILIZATION * cpuLimit.cores(cpu));
+    return estimate.demand().isPresent() && coresEach > 0
+        ? new ExpensiveHours(asked.past, series.cpuHistory())
+            .replicas(context.now().getEpochSecond(), ahead, coresEach)
+        : 0;
   }
 
   /** Returns the fewest replicas that leave room in each container, also in a sidecar. */
   int lowestProbe() {
-    return saturation.test().isPaused(end)
+    return saturation().isPaused(end)
         ? 0
         : (int) Math.ceil(asked.fleet.running() * cpu.limitShare() / cpu.highestShare());
   }
@@ -399,33 +397,22 @@ final class ReplicaResources {
   /** Returns the round against a full resource if it has made things worse, and else another. */
   Trial worseOr(Trial other) {
     boolean collapsed = interval().filter(each -> Trial.mostFail(each.badShare())).isPresent();
-    return saturation.test().trial().madeItWorse() && !collapsed
-        ? saturation.test().trial()
-        : other;
+    return saturation().trial().madeItWorse() && !collapsed ? saturation().trial() : other;
   }
 
   /** Tells whether replicas may count fewer requests than come. */
   boolean hidesRequests() {
-    return !requests.kind.seesWaiting() && saturation.hidesLoad(fullest);
+    return !requests.kind.seesWaiting() && guard.hidesLoad(reading);
   }
 
   /** Returns a state with what was learned of the resources. */
   Learned addedTo(Learned learned) {
-    return learned.with(new LearnedCpu(0, 0, 0, saturation)).with(demands);
+    return learned.with(new LearnedCpu(0, 0, 0, cpuLimit)).with(demands);
   }
 
   /** Tells whether the series of a resource are missing. */
   boolean areInDoubt() {
     return demands.areInDoubt(end);
-  }
-
-  List<Floor> floors() {
-    int standing = asked.context.standing(asked.fleet);
-    return List.of(
-        Floor.ofAFullResource(
-            Math.max(hidesRequests() ? standing : 0, scaleUps.floor(saturation.test().replicas())),
-            fullest.limit()),
-        Floor.ofUnmeasuredUse(areInDoubt() ? standing : 0));
   }
 
   Stream<String> unusedSettings() {
@@ -442,12 +429,12 @@ final class ReplicaResources {
                     CpuReason.besideRequests(cores, unit(), cpu.usable(request()), cpuFactor()))
                 .findAny(),
             CpuReason.ofTheBusiest(cpu),
-            saturation.remark(fullest).filter(_ -> requests.kind.countsErrors()))
+            Incident.remark(guard, reading).filter(_ -> requests.kind.countsErrors()))
         .flatMap(Optional::stream);
   }
 
   Optional<Incident> incident() {
-    return Incident.of(saturation, fullest, Incident.cpuLimit(saturation.limit(cpu), unit()));
+    return Incident.of(guard, reading, cpuLimit.cores(cpu), unit());
   }
 
   private String unit() {

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
 
 /**
  * Learns from the counted requests of one plan: the {@link CapacityLearner} judges the newest
- * interval, its requests are booked, and trials and the {@link Rollback} give the floors.
+ * interval, its requests are booked, and its tests and the {@link Rollback} give the floors.
  */
 final class RequestLearning {
 
@@ -210,9 +210,9 @@ final class RequestLearning {
     double load = read.times.requestsPerSecond() + shed.at(end);
     Optional<Capacity> capacity = capacity(load);
     int expensive = resources.expensiveReplicas(learner.usualRate(conditions.objective()));
-    Rollback rollback = rollback(judged, causes, expensive > 0);
+    Rollback rollback =
+        judged.map(each -> rollback(each, causes.corrected() && learns)).orElse(learned.rollback());
     int knownGood = rollback.floor(assists() ? learner.withoutInflation(load) : load, end);
-
     int probe = probe(load, Math.max(knownGood, survival.deaths().floor(load, end)));
     int tried = learner.trialReplicas(learns ? Math.max(load, means.newestLoad()) : 0, conditions);
     Lesson lesson =
@@ -237,22 +237,22 @@ final class RequestLearning {
                     means.peak(),
                     means.of(Series.REQUEST_RATE, Probe.PAUSE_SECONDS),
                     learner.keepsMargin(),
-                    learner.isLoadInflated()
-                        && learner.wasScaleUpIneffective(conditions.objective(), end),
                     context.horizon().answerSteps()
                         + context.orderSteps()
                         + 1
                         + (conditions.patienceSeconds() + context.leadSeconds(learned.startup()))
                             / context.horizon().stepSeconds(),
                     Optional.of(resources.hidesRequests()).filter(any -> !kind.seesWaiting())),
-                Stream.concat(
-                        Stream.of(
-                            Floor.ofATrial(scaleUps.floor(tried)),
-                            ofTheCapacity(load),
-                            Floor.ofARollback(context.inOneOrder(knownGood, fleet)),
-                            Floor.ofExpensiveRequests(context.inOneOrder(expensive, fleet))),
-                        resources.floors().stream())
-                    .toList(),
+                List.of(
+                    new Floor(
+                        scaleUps.floor(tried),
+                        Cause.TRIAL,
+                        "testing whether more replicas reduce errors or latency"),
+                    ofTheCapacity(load),
+                    new Floor(context.inOneOrder(knownGood, fleet), Cause.ROLLBACK),
+                    new Floor(context.inOneOrder(expensive, fleet), Cause.EXPENSIVE_HOUR),
+                    new Floor(
+                        resources.areInDoubt() ? context.standing(fleet) : 0, Cause.UNMEASURED)),
                 ((tried > 0 && read.times.areSlow()) || resources.hidesRequests()
                         ? DataQuality.SATURATED
                         : DataQuality.COMPLETE)
@@ -278,7 +278,6 @@ final class RequestLearning {
                             capacity.map(Capacity::badShare),
                             false,
                             usedShare(capacity),
-                            rate -> capacity.map(known -> known.withFixedUse(rate)).orElse(rate),
                             parameters.latency()))
                     .filter(any -> kind.countsErrors()),
                 new Lesson.Remarks(
@@ -295,9 +294,7 @@ final class RequestLearning {
             .map(AllowedLoad::rate)
             .orElse(read.times.capacity());
     return scaleUps.addedTo(
-        scaleUps.checked(
-            lesson,
-            resources.reading(learner.withoutInflation(means.newestLoad()), allowed, tried > 0)),
+        resources.checked(lesson, learner.withoutInflation(means.newestLoad()), allowed),
         resources.worseOr(learner.concluded()),
         newest.requests().map(Interval::reading).orElse(Trial.Reading.NONE),
         learner.hasCollapsed());
@@ -314,12 +311,16 @@ final class RequestLearning {
     int standing = context.standing(fleet);
     return switch (conditions.approach()) {
       case TESTED ->
-          Floor.ofTheProvenRate(Math.min(standing, learner.keptReplicas(load, conditions, end)));
+          new Floor(
+              Math.min(standing, learner.keptReplicas(load, conditions, end)),
+              Cause.PROVEN_RATE,
+              "fewer are not known to be enough");
       case UNTESTED -> {
         int lately = newest.intervals().serving().since(end - conditions.coldSeconds()).most();
-        yield Floor.ofRecentWork(
+        yield new Floor(
             Math.min(
-                standing, Math.max(2 * lately / 3, learner.keptReplicas(recent, conditions, end))));
+                standing, Math.max(2 * lately / 3, learner.keptReplicas(recent, conditions, end))),
+            Cause.RECENT_WORK);
       }
       case CONFIGURED -> {
         double rate =
@@ -330,7 +331,7 @@ final class RequestLearning {
                 .orElse(Double.POSITIVE_INFINITY);
         int needed =
             (int) Math.max(Math.ceil(load / rate), Math.min(standing, Math.ceil(recent / rate)));
-        yield Floor.ofSlowResponses(scaleUps.floor(needed));
+        yield new Floor(scaleUps.floor(needed), Cause.OVERLOADED);
       }
     };
   }
@@ -463,36 +464,24 @@ final class RequestLearning {
   }
 
   /**
-   * Once a trial has corrected the capacity, the plan takes over from a restored count. Responses
+   * Once a test has corrected the capacity, the plan takes over from a restored count. Responses
    * that are long because of their work are no failure.
-   *
-   * @param expectsWork whether expensive requests are due, whose cost may not be measured yet
    */
-  private Rollback rollback(Optional<Interval> judged, Causes causes, boolean expectsWork) {
-    Rollback before =
-        causes.corrected() && learns ? learned.rollback().released() : learned.rollback();
+  private Rollback rollback(Interval judged, boolean corrected) {
     int span = newest.outcomes().map(Outcomes::spanSeconds).orElse(0);
-    return judged
-        .map(each ->
-            before.after(
-                new Observation(
-                    each,
-                    span,
-                    expectsWork || turnover(each.seconds(), each.fewest()).mayBeCold()
-                        ? 0
-                        : read.times.seconds()
-                            / (learner.hasRoom() ? Slowness.FACTOR : resources.cpuFactor()),
-                    each.most() > 0 && !learner.isTrying() && !learner.isLoadInflated()
-                        ? newest
-                            .intervals()
-                            .serving()
-                            .since(end - Math.max(span, each.seconds()))
-                            .most()
-                        : 0,
-                    running + context.request().counts().pending(),
-                    parameters.serviceLevel(),
-                    learns)))
-        .orElse(before);
+    long since = end - Math.max(span, judged.seconds());
+    boolean proves = judged.most() > 0 && !learner.isTrying() && !learner.isLoadInflated();
+    boolean cold = turnover(judged.seconds(), judged.fewest()).mayBeCold();
+    return (corrected ? learned.rollback().released() : learned.rollback())
+        .after(
+            new Observation(
+                judged,
+                span,
+                cold ? 0 : read.times.seconds() / resources.cpuFactor(),
+                proves ? newest.intervals().serving().since(since).most() : 0,
+                running + context.request().counts().pending(),
+                parameters.serviceLevel(),
+                learns));
   }
 
   /** Returns the newest requests, without those that a rate limiter has refused. */

@@ -4,7 +4,6 @@ import io.productify.optimizer.forecast.Forecast;
 import io.productify.optimizer.learn.capacity.Capacity;
 import io.productify.optimizer.learn.capacity.Probe;
 import io.productify.optimizer.learn.headroom.Headroom;
-import io.productify.optimizer.learn.headroom.Margin;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.plan.reason.Sized;
@@ -21,7 +20,6 @@ import java.util.Optional;
  * @param mean the load of the last ten minutes
  * @param keepsMargin whether the knee is known, so that no probe may take the margin of lost
  *     requests
- * @param unrelieved whether many requests fail, and more replicas did not help
  * @param probeSteps the steps until the replicas of the next plan would serve, and a minute more
  * @param looksFull whether replicas that count their own requests do; empty behind a proxy
  */
@@ -32,7 +30,6 @@ public record RequestNeed(
     double peak,
     double mean,
     boolean keepsMargin,
-    boolean unrelieved,
     int probeSteps,
     Optional<Boolean> looksFull)
     implements Need {
@@ -59,12 +56,7 @@ public record RequestNeed(
         headroom.with(
             headroom.requestsPerSecond(),
             looksFull.map(headroom.slo()::countedInside).orElse(headroom.slo()));
-    // Replicas that serve no more requests may take the connections that the others need.
-    return unrelieved
-        ? whole.atMost(
-            step -> (1 + Margin.LEAST_WHILE_LEARNING) * forecast.mean()[step],
-            "the expected load, because more replicas did not help")
-        : probed(whole, forecast, fleet);
+    return probed(whole, forecast, fleet);
   }
 
   /** Lowers the headroom to the count of a probe, unless it makes room for a rise. */

@@ -1,16 +1,16 @@
 package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.learn.cpu.CpuWindow;
-import io.productify.optimizer.learn.cpu.Saturation;
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.learn.trial.Allowance;
 import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafetyState;
 import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The rules that the scale-up tests of every kind of load follow in one plan. */
 record ScaleUps(PlanningContext context, Fleet fleet, SafetyState known) {
@@ -42,23 +42,6 @@ record ScaleUps(PlanningContext context, Fleet fleet, SafetyState known) {
     return Math.min(fleet.withPending(), Math.max(known.established(), fleet.running()));
   }
 
-  /** Returns the newest use of CPU. */
-  Saturation.Snapshot use(CpuWindow cpu) {
-    return Saturation.Snapshot.of(cpu)
-        .withAtLeast(
-            known.utilization().settledReplicas(fleet.running(), context.now().getEpochSecond()));
-  }
-
-  /** Returns the state of the test against a full resource, and of another one. */
-  UtilizationGuard.Tests tests(Saturation saturation, boolean open, boolean ineffective) {
-    if (open || saturation.test().isOpen()) {
-      return UtilizationGuard.Tests.OPEN;
-    }
-    return ineffective || saturation.test().isPaused(context.now().getEpochSecond())
-        ? UtilizationGuard.Tests.INEFFECTIVE
-        : UtilizationGuard.Tests.NONE;
-  }
-
   /** Returns the floor for a count that is being tested. */
   int floor(int tested) {
     return assists()
@@ -76,27 +59,41 @@ record ScaleUps(PlanningContext context, Fleet fleet, SafetyState known) {
         : "the limits leave no room to try more replicas";
   }
 
-  /** Adds the floors of the {@link UtilizationGuard} to a lesson, unless prices decide the plan. */
-  Lesson checked(Lesson lesson, UtilizationGuard.Reading reading) {
-    if (context.parameters().serviceLevel() == 0) {
-      return lesson;
-    }
-    UtilizationGuard.Situation now =
-        new UtilizationGuard.Situation(
-            context.now().getEpochSecond(),
-            context.standing(fleet),
-            allowance(),
-            context.startupSeconds());
-    UtilizationGuard next = known.utilization().after(reading, now);
+  /**
+   * Returns the newest use of CPU, of which replicas count that have long run and report nothing.
+   */
+  UtilizationGuard.Use use(CpuWindow cpu, double ceiling, double limit) {
+    int settled =
+        known.utilization().settledReplicas(fleet.running(), context.now().getEpochSecond());
+    return new UtilizationGuard.Use(
+        Resource.CPU,
+        cpu.warmCores().isEmpty() || cpu.serving() == 0 ? 0 : Math.max(cpu.serving(), settled),
+        cpu.warmCores().orElse(0),
+        cpu.lastingCores(),
+        ceiling,
+        limit,
+        cpu.limitShare());
+  }
+
+  /** Returns a guard after the newest measurements. */
+  UtilizationGuard tested(UtilizationGuard guard, UtilizationGuard.Reading reading) {
+    return guard.after(reading, allowance(), Trial.SETTLING_SECONDS + context.startupSeconds());
+  }
+
+  /** Adds a guard and its floors to a lesson. Its first rule does not hold for a priced plan. */
+  Lesson checked(
+      Lesson lesson,
+      UtilizationGuard guard,
+      UtilizationGuard.Reading reading,
+      UtilizationGuard.Allowed allowed) {
+    int standing = context.standing(fleet);
+    Floor added = guard.aboveTheCeiling(reading, standing);
     return lesson.withLast(
-        lesson.next().safety().with(next),
-        Stream.concat(
-                Stream.of(next.againstRemovals(reading, now)),
-                next
-                    .aboveTheCeiling(reading)
-                    .map(added -> added.at(floor(added.replicas())))
-                    .stream())
-            .toList());
+        lesson.next().safety().with(guard),
+        List.of(
+            added.at(floor(added.replicas())),
+            guard.againstRemovals(
+                reading, allowed, context.parameters().serviceLevel() > 0 ? standing : 0)));
   }
 
   /**
@@ -111,6 +108,6 @@ record ScaleUps(PlanningContext context, Fleet fleet, SafetyState known) {
     int kept = collapsed ? Math.min(fleet.running(), context.standing(fleet)) : 0;
     return lesson.with(
         lesson.next().safety().with(known.contention().after(newest, now), established()),
-        List.of(Floor.ofAnOutage(kept)));
+        List.of(new Floor(kept, Cause.OUTAGE)));
   }
 }

@@ -7,6 +7,7 @@ import io.productify.optimizer.load.Series;
 import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningContext;
+import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Deaths;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.MemoryByRate;
@@ -81,7 +82,7 @@ record Survival(Deaths deaths, MemoryByRate memory, List<Floor> floors) {
         deaths,
         memory,
         List.of(
-            Floor.ofADeath(context.inOneOrder(deaths.floor(load, now), fleet)),
-            Floor.ofMemory(Math.min(context.standing(fleet), memory.floor(load, now)))));
+            new Floor(context.inOneOrder(deaths.floor(load, now), fleet), Cause.DEATH),
+            new Floor(Math.min(context.standing(fleet), memory.floor(load, now)), Cause.MEMORY)));
   }
 }

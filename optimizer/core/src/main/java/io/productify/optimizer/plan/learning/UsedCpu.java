@@ -4,10 +4,10 @@ import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.cpu.CpuFigures;
+import io.productify.optimizer.learn.cpu.CpuLimit;
 import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.cpu.IdleUse;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
-import io.productify.optimizer.learn.cpu.Saturation;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.DataQuality;
@@ -20,6 +20,7 @@ import io.productify.optimizer.plan.engine.Fleet;
 import io.productify.optimizer.plan.reason.CpuReason;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
+import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.UtilizationGuard;
 import java.util.List;
@@ -97,108 +98,111 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   private record Read(Fleet fleet, MeasuredLoad load, CpuWindow cpu, double request) {}
 
   private Lesson lesson(Read read) {
-    PlanningParameters parameters = asked.parameters();
     LearnedCpu known = learned.cpu();
     ScaleUps scaleUps = new ScaleUps(asked, read.fleet, learned.safety());
-    Saturation.Snapshot use = scaleUps.use(read.cpu);
-    double work = use.cores() * use.replicas();
-    Saturation saturation =
-        known.saturation().after(use, ReplicaResources.situation(scaleUps, work));
     boolean observed = asked.request().reported().observed();
-    double request = read.cpu.usable(read.request);
     // Plans keep replicas below the ceiling, so their history would lower it day by day.
     double ran =
         observed || known.ceilingCores() == 0
-            ? Ceiling.learned(read.load.past().history(), read.cpu, known.firstCount(), request)
+            ? Ceiling.learned(
+                read.load.past().history(),
+                read.cpu,
+                known.firstCount(),
+                read.cpu.usable(read.request))
             : 0;
     double ceilingCores = ran > 0 ? ran : known.ceilingCores();
-    // The target of an HPA is a share of all containers.
-    OptionalDouble target =
-        parameters.targetCpuShare().stream().map(share -> share * read.request / request).findAny();
-    Ceiling ceiling =
-        Ceiling.of(
-            new Ceiling.Typed(parameters.maxCpuShare(), target),
-            ceilingCores,
-            request,
-            saturation.limit(read.cpu) * (read.cpu.highestShare() / Ceiling.LIMIT_SHARE));
+    UtilizationGuard before = learned.safety().utilization();
+    UtilizationGuard.Reading reading =
+        measured(read, ceiling(read, ceilingCores, known.limit()), scaleUps);
+    UtilizationGuard guard = scaleUps.tested(before, reading);
+    CpuLimit limit =
+        known
+            .limit()
+            .after(read.cpu, before.againstSaturation().trial(), guard.againstSaturation().trial());
+    Ceiling ceiling = ceiling(read, ceilingCores, limit);
     double idle = IdleUse.after(known.idleCores(), read.cpu, ceiling.cores());
     boolean first = known.firstCount() == 0 && ceilingCores == 0 && !observed;
-    LearnedCpu next =
-        new LearnedCpu(
-            idle, ceilingCores, first ? read.fleet.running() : known.firstCount(), saturation);
     String unit = asked.target().identity().loadOrDefault().orchestrator().cpuUnit();
     CpuNeed need =
         new CpuNeed(
             read.cpu,
             new CpuFigures(unit, read.load.latest(), read.cpu.warmCores(), idle, ceiling));
+    boolean guessed =
+        asked.parameters().maxCpuShare().isEmpty()
+            && asked.parameters().targetCpuShare().isEmpty()
+            && ceilingCores == 0;
     Lesson lesson =
         new Lesson(
-            learned.with(startup(read.cpu), learned.capacity()).with(next),
+            learned
+                .with(startup(read.cpu), learned.capacity())
+                .with(
+                    new LearnedCpu(
+                        idle,
+                        ceilingCores,
+                        first ? read.fleet.running() : known.firstCount(),
+                        limit)),
             need,
-            floors(read, next, scaleUps),
-            saturation.hidesLoad(use) ? DataQuality.SATURATED : DataQuality.COMPLETE,
+            guessed ? List.of(new Floor(read.fleet.withPending(), Cause.FIRST_DAY)) : List.of(),
+            guard.hidesLoad(reading) ? DataQuality.SATURATED : DataQuality.COMPLETE,
             Optional.empty(),
             new Lesson.Remarks(
                 Optional.empty(),
                 Stream.concat(
-                        CpuReason.ofTheBusiest(read.cpu).stream(), saturation.remark(use).stream())
+                        CpuReason.ofTheBusiest(read.cpu).stream(),
+                        Incident.remark(guard, reading).stream())
                     .toList(),
                 List.of(),
                 0,
-                Incident.of(saturation, use, Incident.cpuLimit(saturation.limit(read.cpu), unit))));
+                Incident.of(guard, reading, limit.cores(read.cpu), unit)));
+    double allowed = reachable(ceiling, idle);
     return scaleUps
         .addedTo(
             scaleUps.checked(
-                lesson, measured(read, need.figures(), scaleUps.tests(saturation, false, false))),
-            saturation.test().trial(),
-            use.reading(work),
+                lesson,
+                guard,
+                reading,
+                new UtilizationGuard.Allowed(read.load.latest(), allowed, _ -> allowed)),
+            guard.test().trial(),
+            reading.ofTheTest(),
             false)
         .withFloorsOfTheLoad(
             asked, need.limited(read.fleet), need.work(read.load), Double.POSITIVE_INFINITY);
   }
 
+  private Ceiling ceiling(Read read, double learnedCores, CpuLimit limit) {
+    PlanningParameters parameters = asked.parameters();
+    double request = read.cpu.usable(read.request);
+    // The target of an HPA is a share of all containers.
+    OptionalDouble target =
+        parameters.targetCpuShare().stream().map(share -> share * read.request / request).findAny();
+    return Ceiling.of(
+        new Ceiling.Typed(parameters.maxCpuShare(), target),
+        learnedCores,
+        request,
+        limit.cores(read.cpu) * (read.cpu.highestShare() / Resource.HIGHEST_UTILIZATION));
+  }
+
   /** No count brings replicas below a ceiling that their idle use exceeds. */
-  private static UtilizationGuard.Reading measured(
-      Read read, CpuFigures cpu, UtilizationGuard.Tests tests) {
-    double ceiling =
-        cpu.idle() < cpu.ceiling().cores() ? cpu.ceiling().cores() : Double.POSITIVE_INFINITY;
+  private static double reachable(Ceiling ceiling, double idleCores) {
+    return idleCores < ceiling.cores() ? ceiling.cores() : Double.POSITIVE_INFINITY;
+  }
+
+  /** A priced plan may exceed the ceiling, so only its saturated replicas get more. */
+  private UtilizationGuard.Reading measured(Read read, Ceiling ceiling, ScaleUps scaleUps) {
+    UtilizationGuard.Use use =
+        asked.parameters().serviceLevel() > 0
+            ? scaleUps.use(read.cpu, reachable(ceiling, learned.cpu().idleCores()), ceiling.limit())
+            : scaleUps.use(read.cpu, Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY);
     return new UtilizationGuard.Reading(
-        read.load.latest(),
-        ceiling,
-        cpu.each().stream()
-            .mapToObj(cores ->
-                new UtilizationGuard.Use(
-                    Resource.CPU,
-                    cores,
-                    read.cpu.lastingCores(),
-                    ceiling,
-                    ceiling,
-                    cpu.ceiling().limit()))
-            .toList(),
-        tests);
+        read.cpu.grid().endEpochSecond(),
+        List.of(use),
+        use.now() * use.replicas(),
+        UtilizationGuard.OtherTest.NONE);
   }
 
   private StartupTime startup(CpuWindow cpu) {
     return learned
         .startup()
         .after(asked.request().counts().current(), cpu.ready(), asked.now().getEpochSecond(), 0);
-  }
-
-  private List<Floor> floors(Read read, LearnedCpu next, ScaleUps scaleUps) {
-    Fleet fleet = read.fleet;
-    Saturation.Snapshot use = Saturation.Snapshot.of(read.cpu);
-    int full = next.saturation().hidesLoad(use) ? fleet.withPending() : 0;
-    PlanningParameters parameters = asked.parameters();
-    boolean guessed =
-        parameters.maxCpuShare().isEmpty()
-            && parameters.targetCpuShare().isEmpty()
-            && next.ceilingCores() == 0;
-    return Stream.concat(
-            Stream.of(Floor.ofTheFirstDay(fleet)).filter(any -> guessed),
-            Stream.of(
-                Floor.ofAFullResource(
-                    Math.max(full, scaleUps.floor(next.saturation().test().replicas())),
-                    use.limit())))
-        .toList();
   }
 }

@@ -3,6 +3,7 @@ package io.productify.optimizer.plan.reason;
 import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.learn.cpu.CpuWindow;
+import io.productify.optimizer.learn.resource.Resource;
 import java.util.Optional;
 
 /**
@@ -50,7 +51,7 @@ public final class CpuReason {
       case LIMIT ->
           "%d %% of the %s %s at which one is full"
               .formatted(
-                  Math.round(100 * Ceiling.LIMIT_SHARE),
+                  Math.round(100 * Resource.HIGHEST_UTILIZATION),
                   Figures.plain(cpu.ceiling().limit()),
                   cpu.unit());
     };

@@ -1,6 +1,5 @@
 package io.productify.optimizer.plan.reason;
 
-import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.source.Orchestrator;
 import java.math.BigDecimal;
@@ -20,7 +19,7 @@ import java.util.Optional;
 public record LimitAdvice(String key, String value, double load, String condition) {
 
   /** The advised share of the CPU request. */
-  public static final double CPU_SHARE = Ceiling.DEFAULT_SHARE;
+  public static final double CPU_SHARE = Resource.USUAL_TARGET;
 
   /** The usual room above a load, for estimates that have no planned headroom. */
   public static final double HEADROOM = 1.25;

@@ -61,7 +61,7 @@ public record PresentUse(
       return Optional.empty();
     }
     Resource resource =
-        Resource.of(use.name(), use.limit(), busy, new Resource.Demand(seconds, 0))
+        Resource.of(use.name(), use.limit(), busy, seconds)
             .queueing(Math.max(seconds, responseSeconds), Optional.empty());
     double rate = resource.rateAt(resource.target());
     return Optional.of(resource)

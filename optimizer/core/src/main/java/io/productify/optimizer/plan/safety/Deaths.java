@@ -4,7 +4,6 @@ import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.trial.Backoff;
 import io.productify.optimizer.learn.trial.Cap;
 import io.productify.optimizer.load.Slowness;
-import io.productify.optimizer.plan.safety.KnownGoodCounts.Count;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -49,6 +48,18 @@ public record Deaths(
 
   /** Deaths with a shorter gap may have one cause. */
   private static final int RECURRING_SECONDS = 3600;
+
+  /** Loads within this factor are one level, so that noise asks for no replica. */
+  private static final double SAME_LOAD = 1.1;
+
+  /** A count at a load, requests per second. */
+  record Count(int replicas, double load, long epochSecond) {
+
+    /** Returns this count, or for a lower level of the load its share. */
+    int at(double otherLoad) {
+      return (int) Math.ceil(replicas * Math.min(1, SAME_LOAD * otherLoad / load));
+    }
+  }
 
   /**
    * The state of the replicas at one plan.
@@ -151,7 +162,7 @@ public record Deaths(
     boolean removed = before > last.replicas();
     boolean untried =
         !since.isEmpty()
-            && deadly > KnownGoodCounts.SAME_LOAD * survived
+            && deadly > SAME_LOAD * survived
             && (removed || (survived > 0 && last.replicas() > min));
     boolean settled =
         at - Math.max(restored.epochSecond(), cap.backoff().sinceEpochSecond())
@@ -200,12 +211,14 @@ public record Deaths(
 
   /** Saves the state, or returns the saved one with the counts that this instance has seen. */
   public Deaths exchange(Checkpoint state) {
+    double[] count = {restored.replicas, restored.load, (double) restored.epochSecond};
+    state.all("restored", count);
     return new Deaths(
         seen,
         ordered,
         state.number("survived", survived),
         state.whole("at", diedEpochSecond),
-        Count.exchange(state, "restored", Stream.of(restored)).findAny().orElse(restored),
+        new Count((int) count[0], count[1], (long) count[2]),
         cap.exchange(state.part("cap")),
         suspected,
         unrelated.exchange(state.part("unrelated")));

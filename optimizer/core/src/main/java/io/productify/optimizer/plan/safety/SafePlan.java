@@ -107,7 +107,7 @@ public record SafePlan(
       DOUBT,
       /** The plan had too few replicas for answers that are slow, or were with fewer. */
       SLOW_ANSWERS,
-      /** The plan had fewer replicas than last served well, and requests fail or failed. */
+      /** The plan had fewer replicas than ran before one of them died. */
       ROLLBACK,
       /** The plan had fewer replicas than usual for a load that has vanished. */
       VANISHED_LOAD,

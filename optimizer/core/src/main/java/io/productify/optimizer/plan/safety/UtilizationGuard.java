@@ -1,14 +1,15 @@
 package io.productify.optimizer.plan.safety;
 
+import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.outcomes.ServingReplicas;
 import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.learn.trial.Allowance;
-import io.productify.optimizer.learn.trial.Backoff;
 import io.productify.optimizer.learn.trial.ScaleUpTest;
 import io.productify.optimizer.learn.trial.Trial;
+import io.productify.optimizer.load.Slowness;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 
 /**
  * The two rules that check a plan against what is measured now, whatever the load, the forecast and
@@ -16,26 +17,25 @@ import java.util.Optional;
  *
  * <pre>
  * 1. No scale-down takes the rate, the CPU or the busy workers of a replica beyond what is allowed.
- * 2. Warm replicas above a ceiling get more replicas, as under an HPA. If their use does not fall,
- *    their count is doubled once. If that does not help either, the added ones go again.
+ * 2. Warm replicas above a ceiling get a {@link ScaleUpTest}: as many more as under an HPA, and
+ *    twice as many if they are saturated, or if fewer have not helped.
  * </pre>
  *
  * <p>A use is the mean of the replicas that report one, and it is multiplied by the count of the
  * caller. So a replica that reports nothing, or only zeros, counts as the mean of the others.
  *
- * @param counts those that the caller has lately run
- * @param test the newest scale-up of the second rule
- * @param calm the count before the present trouble, to which useless replicas return
+ * @param counts those that the caller has lately run; not saved
+ * @param saturated whether the test is one against saturated replicas
+ * @param calm the count before the present trouble, to which useless replicas return; not saved
  */
-public record UtilizationGuard(ServingReplicas counts, ScaleUpTest test, int calm) {
+public record UtilizationGuard(
+    ServingReplicas counts, ScaleUpTest test, boolean saturated, int calm) {
+
   public static final UtilizationGuard NONE =
-      new UtilizationGuard(ServingReplicas.UNKNOWN, ScaleUpTest.NONE, 0);
+      new UtilizationGuard(ServingReplicas.UNKNOWN, ScaleUpTest.NONE, true, 0);
 
   /** The default tolerance of an HPA. */
   private static final double TOLERANCE = 1.1;
-
-  /** A use shows a new count within this time. */
-  private static final int LAG_SECONDS = Trial.SETTLING_SECONDS;
 
   /** A replica that has run for this time serves, even if no series shows it. */
   private static final int SILENT_SECONDS = 240;
@@ -43,22 +43,46 @@ public record UtilizationGuard(ServingReplicas counts, ScaleUpTest test, int cal
   /**
    * One resource of a warm replica, in cores or slots.
    *
+   * @param replicas those whose work it surely shows; 0 if it is not measured
    * @param now the mean of the last minute at most
    * @param lasting the lowest use in that time
-   * @param allowed the use at the allowed load
    * @param ceiling the use that no plan should exceed; infinite if none is known
    * @param limit the use at which it is full; infinite if none is known
+   * @param share the used share of a limit behind which requests may wait unseen; else 0
    */
   public record Use(
-      String name, double now, double lasting, double allowed, double ceiling, double limit) {
+      String name,
+      int replicas,
+      double now,
+      double lasting,
+      double ceiling,
+      double limit,
+      double share) {
 
-    boolean isAboveTheCeiling() {
-      return lasting > Math.min(TOLERANCE * ceiling, Resource.FULL * limit);
+    /** Returns a use of which only the share of its limit is known. */
+    public static Use ofAShare(String name, int replicas, double share) {
+      return new Use(
+          name, replicas, 0, 0, Double.POSITIVE_INFINITY, Double.POSITIVE_INFINITY, share);
+    }
+
+    public boolean isSaturated() {
+      return share >= Resource.FULL;
+    }
+
+    /** Returns it as a multiple of the use from which the second rule acts. */
+    private double pressure() {
+      return Math.max(
+          share / Resource.FULL, lasting / Math.min(TOLERANCE * ceiling, Resource.FULL * limit));
+    }
+
+    /** Names its limit in a sentence. */
+    public String limitName() {
+      return name.equals(Resource.CPU) ? "CPU limit" : "limit of " + name;
     }
   }
 
-  /** The state of the other scale-up tests. */
-  public enum Tests {
+  /** The state of the scale-up test against degraded requests. */
+  public enum OtherTest {
     NONE,
     OPEN,
     /** More replicas have lately not helped. */
@@ -68,29 +92,27 @@ public record UtilizationGuard(ServingReplicas counts, ScaleUpTest test, int cal
   /**
    * The measurements of one plan.
    *
-   * @param load that of all replicas
-   * @param allowedLoad that which one of them may be given; infinite if it is not known
+   * @param work what more replicas should raise: the cores in use, or the good responses per second
    */
-  public record Reading(double load, double allowedLoad, List<Use> uses, Tests tests) {
+  public record Reading(long epochSecond, List<Use> uses, double work, OtherTest other) {
 
-    /** Returns those of replicas whose resources are not measured. */
-    public static Reading of(double load, double allowedLoad) {
-      return new Reading(load, allowedLoad, List.of(), Tests.NONE);
+    public Use fullest() {
+      return uses.stream()
+          .max(Comparator.comparing(Use::isSaturated).thenComparingDouble(Use::pressure))
+          .orElse(Use.ofAShare(Resource.CPU, 0, 0));
     }
 
-    private Optional<Use> fullest() {
-      return uses.stream()
-          .filter(Use::isAboveTheCeiling)
-          .max(Comparator.comparingDouble(use -> use.lasting / use.ceiling));
+    public Trial.Reading ofTheTest() {
+      return new Trial.Reading(epochSecond, fullest().replicas, work, fullest().pressure());
     }
   }
 
   /**
-   * The replicas of one plan.
+   * A load, and what a replica may be given. An allowed value is infinite if it is not known.
    *
-   * @param standing those that stay unless the plan removes some
+   * @param use by the name of a resource
    */
-  public record Situation(long epochSecond, int standing, Allowance allowed, int startupSeconds) {}
+  public record Allowed(double load, double loadEach, ToDoubleFunction<String> use) {}
 
   /** Returns the replicas that have run for minutes; 0 until the counts of that time are known. */
   public int settledReplicas(int running, long epochSecond) {
@@ -98,48 +120,98 @@ public record UtilizationGuard(ServingReplicas counts, ScaleUpTest test, int cal
     return counts.areKnownSince(since) ? Math.min(running, counts.since(since).fewest()) : 0;
   }
 
-  /** Takes the newest measurements. */
-  public UtilizationGuard after(Reading reading, Situation now) {
-    ServingReplicas seen = counts.with(now.allowed.running(), now.epochSecond, SILENT_SECONDS);
-    int settled = seen.since(now.epochSecond - LAG_SECONDS).fewest();
-    Optional<Use> fullest = reading.fullest();
-    if (fullest.isEmpty()) {
-      boolean quiet = reading.tests == Tests.NONE || calm == 0;
-      return new UtilizationGuard(seen, ScaleUpTest.NONE, quiet ? now.allowed.running() : calm);
-    }
-    int before = calm > 0 ? calm : now.allowed.running();
-    if (reading.tests != Tests.NONE || test.isPaused(now.epochSecond) || settled == 0) {
-      return new UtilizationGuard(seen, test.with(Trial.NONE), before);
-    }
-    Use use = fullest.get();
-    Trial.Reading newest = new Trial.Reading(now.epochSecond, settled, reading.load, use.lasting);
-    Trial judged = test.trial().after(newest, 0, LAG_SECONDS + now.startupSeconds);
-    if (judged.isOpen()) {
-      return new UtilizationGuard(seen, test.with(judged), before);
-    }
-    if (test.isOpen() && judged.result() == Trial.Result.IN_VAIN) {
+  /**
+   * Takes the newest measurements.
+   *
+   * @param patienceSeconds the time in which new replicas must help
+   */
+  public UtilizationGuard after(Reading reading, Allowance allowed, int patienceSeconds) {
+    ServingReplicas seen = counts.with(allowed.running(), reading.epochSecond, SILENT_SECONDS);
+    Use use = reading.fullest();
+    // A saturation does not wait for a test against a mere ceiling, or for its backoff.
+    ScaleUpTest known = use.isSaturated() && !saturated ? ScaleUpTest.NONE : test;
+    ScaleUpTest judged = judged(known, reading, allowed, patienceSeconds);
+    boolean alone = reading.other == OtherTest.NONE;
+    ScaleUpTest next = judged;
+    if (judged.trial().isIneffective() && known.isOpen() && !saturated) {
       // A rising load may have hidden the effect of a few more replicas.
-      int doubled = Math.min(now.allowed.most(), 2 * before);
+      ScaleUpTest larger =
+          known.with(Trial.NONE).begun(reading.ofTheTest(), ScaleUpTest.GROWTH * calm, allowed);
       return new UtilizationGuard(
-          seen,
-          judged.to() < doubled
-              ? test.with(new Trial(newest, doubled))
-              : new ScaleUpTest(
-                  judged, test.backoff().repeated(now.epochSecond, Backoff.FIRST_SECONDS)),
-          before);
+          seen, larger.isOpen() && use.pressure() > 1 ? larger : judged, false, calm);
     }
-    int wanted = Math.min(now.allowed.most(), replicas(settled * use.lasting, use.ceiling));
-    return new UtilizationGuard(seen, test.with(new Trial(newest, wanted)), settled);
+    // Until the rates show all running replicas, these may be enough.
+    if (use.replicas >= allowed.running() && use.isSaturated()) {
+      next = judged.doubled(reading.ofTheTest(), allowed);
+    } else if (use.replicas >= allowed.running() && use.pressure() > 1 && alone) {
+      next =
+          judged.begun(
+              reading.ofTheTest(), replicas(use.replicas * use.lasting, use.ceiling), allowed);
+    }
+    boolean begins = !next.equals(judged);
+    boolean quiet = begins || (use.pressure() <= 1 && !next.isOpen());
+    return new UtilizationGuard(
+        seen,
+        next,
+        use.isSaturated() || (saturated && !begins),
+        (alone && quiet) || calm == 0 ? allowed.running() : calm);
   }
 
-  /** Returns the floor of the first rule, after {@link #after}. */
-  public Floor againstRemovals(Reading reading, Situation now) {
-    boolean useless = reading.tests == Tests.INEFFECTIVE || test.isPaused(now.epochSecond);
-    int lately = counts.since(now.epochSecond - LAG_SECONDS).most();
-    Floor highest = kept("load", replicas(reading.load, reading.allowedLoad), now.standing);
+  private static ScaleUpTest judged(
+      ScaleUpTest test, Reading reading, Allowance allowed, int patienceSeconds) {
+    Trial.Reading now = reading.ofTheTest();
+    Trial trial = test.trial();
+    if (now.replicas() == 0) {
+      return trial.isOverdue(now.epochSecond(), patienceSeconds) ? test.with(Trial.NONE) : test;
+    }
+    if (!test.isOpen()) {
+      // A backoff ends with the trouble in which it began.
+      return now.symptom() < Resource.FULL ? ScaleUpTest.NONE : test.with(Trial.NONE);
+    }
+    boolean waiting = now.replicas() <= trial.from();
+    if (waiting && allowed.running() <= trial.from() && now.symptom() < Slowness.SAFE_UTILIZATION) {
+      return test.with(Trial.NONE);
+    }
+    // New replicas add to the work before they are known to serve.
+    double work = waiting && allowed.running() > trial.from() ? 0 : now.throughput();
+    return test.judged(
+        new Trial.Reading(now.epochSecond(), now.replicas(), work, now.symptom()),
+        now.symptom() >= 1,
+        patienceSeconds);
+  }
+
+  /** Saturated replicas that die leave more load to the others, so their round doubles again. */
+  public UtilizationGuard afterADeath(Allowance allowed) {
+    int to =
+        Math.min(allowed.most(), ScaleUpTest.GROWTH * ScaleUpTest.GROWTH * test.trial().from());
+    return againstSaturation().isOpen()
+        ? new UtilizationGuard(counts, test.with(test.trial().raisedTo(to)), true, calm)
+        : this;
+  }
+
+  /** Returns the test, unless it is one against a mere ceiling. */
+  public ScaleUpTest againstSaturation() {
+    return saturated ? test : ScaleUpTest.NONE;
+  }
+
+  /** Tells whether the replicas are saturated, and more of them may help. */
+  public boolean hidesLoad(Reading reading) {
+    return reading.fullest().isSaturated() && !test.isPaused(reading.epochSecond);
+  }
+
+  /**
+   * Returns the floor of the first rule, after {@link #after}.
+   *
+   * @param standing the replicas that stay unless the plan removes some
+   */
+  public Floor againstRemovals(Reading reading, Allowed allowed, int standing) {
+    boolean useless = reading.other == OtherTest.INEFFECTIVE || test.isPaused(reading.epochSecond);
+    int lately = counts.since(reading.epochSecond - Trial.SETTLING_SECONDS).most();
+    Floor highest = kept("load", replicas(allowed.load, allowed.loadEach), standing);
     for (Use use : reading.uses) {
-      int needed = replicas(lately * use.now, Math.min(use.allowed, use.ceiling));
-      Floor floor = kept(use.name, useless ? Math.min(calm, needed) : needed, now.standing);
+      int needed =
+          replicas(lately * use.now, Math.min(allowed.use.applyAsDouble(use.name), use.ceiling));
+      Floor floor = kept(use.name, useless ? Math.min(calm, needed) : needed, standing);
       highest = floor.replicas() > highest.replicas() ? floor : highest;
     }
     return highest;
@@ -147,18 +219,32 @@ public record UtilizationGuard(ServingReplicas counts, ScaleUpTest test, int cal
 
   /** Whether the last replica may go is left to the rules for a minimum of 0. */
   private static Floor kept(String name, int needed, int standing) {
-    return Floor.ofTheAllowedLoad(needed > 1 ? Math.min(standing, needed) : 0, name);
+    return new Floor(
+        needed > 1 ? Math.min(standing, needed) : 0,
+        Cause.ABOVE_THE_ALLOWED_LOAD,
+        Cause.ABOVE_THE_ALLOWED_LOAD.text(name));
   }
 
-  /** Returns the floor of the second rule, after {@link #after}; empty unless it adds replicas. */
-  public Optional<Floor> aboveTheCeiling(Reading reading) {
-    return reading
-        .fullest()
-        .filter(any -> test.isOpen())
-        .map(use -> Floor.ofAHighUse(test.replicas(), use.name));
+  /** Returns the floor of the second rule, after {@link #after}. */
+  public Floor aboveTheCeiling(Reading reading, int standing) {
+    return saturated
+        ? new Floor(
+            Math.max(hidesLoad(reading) ? standing : 0, test.replicas()),
+            Cause.TRIAL,
+            "the %s hides the true load".formatted(reading.fullest().limitName()))
+        : new Floor(
+            test.replicas(),
+            Cause.ABOVE_THE_CEILING,
+            Cause.ABOVE_THE_CEILING.text(reading.fullest().name));
   }
 
   private static int replicas(double total, double each) {
     return (int) Math.ceil((float) (total / each));
+  }
+
+  /** Saves the test, or returns the saved one with the counts that this instance has seen. */
+  public UtilizationGuard exchange(Checkpoint state) {
+    return new UtilizationGuard(
+        counts, test.exchange(state), state.flag("saturated", saturated), calm);
   }
 }

@@ -3,7 +3,6 @@ package io.productify.optimizer.plan.safety;
 import io.productify.optimizer.forecast.DailyPattern;
 import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.Checkpoint;
-import io.productify.optimizer.plan.safety.SafePlan.Correction;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
@@ -135,7 +134,6 @@ public record VanishedLoad(int replicas, double load, long epochSecond, boolean 
     return Optional.of(
         new Floor(
             (int) Math.ceil(count * (STEPS - steps) / STEPS),
-            Correction.Kind.VANISHED_LOAD,
             Cause.VANISHED_LOAD,
             "the load vanished at %s and may come back at once, so the usual count %s"
                 .formatted(

@@ -167,8 +167,8 @@ class CapacityLearnerTest {
 
   /** Serves 62.5 requests/s on each of eight replicas, whose CPU would be full at 200. */
   private double capacityAtAThirdOfTheCpu() {
-    Resource cpu = Resource.of("CPU", 1, 0.31, new Resource.Demand(0.005, 0));
-    measured = new MeasuredCapacity(List.of(cpu), 500, Optional.empty(), 0, Work.UNKNOWN, 0);
+    Resource cpu = Resource.of("CPU", 1, 0.31, 0.005);
+    measured = new MeasuredCapacity(List.of(cpu), Optional.empty(), 0, Work.UNKNOWN, 0);
     tried(40, 8, 0, 0.1);
     return capacity();
   }
@@ -176,8 +176,7 @@ class CapacityLearnerTest {
   private void measure(String resource, double limit, double perRequest) {
     measured =
         new MeasuredCapacity(
-            List.of(Resource.of(resource, limit, 0, new Resource.Demand(perRequest, 0))),
-            500,
+            List.of(Resource.of(resource, limit, 0, perRequest)),
             Optional.empty(),
             0,
             Work.UNKNOWN,
@@ -278,14 +277,6 @@ class CapacityLearnerTest {
     tried(1000, 13, 0, 0.1);
 
     assertThat(capacity()).isLessThan(0.8 * before);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0.4, 12, false", "0.4, 48, true", "1, 2, true"})
-  void withRoomOnlySevereOrLastingWaitingGetsReplicas(double seconds, int steps, boolean tries) {
-    capacityAtAThirdOfTheCpu();
-
-    assertThat(tried(steps, 8, 0, seconds) > 0).isEqualTo(tries);
   }
 
   private void findARateLimiter() {

@@ -41,7 +41,7 @@ class LearnedReplicaTest {
         true,
         true,
         false,
-        new MeasuredCapacity(List.of(), 0, Optional.empty(), 0, work, 0));
+        new MeasuredCapacity(List.of(), Optional.empty(), 0, work, 0));
   }
 
   @BeforeEach

@@ -57,11 +57,13 @@ class HeadroomEstimatorTest {
         new HeadroomTask.Pace(1, 1, 0),
         PER_REPLICA,
         100 * PER_REPLICA,
-        running,
+        new HeadroomTask.Replicas(running, running),
         99.9,
         7,
         0,
-        DataQuality.COMPLETE);
+        DataQuality.COMPLETE,
+        Optional.empty(),
+        OptionalDouble.empty());
   }
 
   /** The forecast of these requests is that nothing changes: it never sees the jump at 06:00. */
@@ -122,16 +124,13 @@ class HeadroomEstimatorTest {
     assertThat(Margin.of(task, true, 0).requestsPerSecond()).isCloseTo(300, within(2.0));
   }
 
-  /**
-   * A load of 58 to 60 requests/s and a fixed use of 12 need just under eight replicas with their
-   * margin.
-   */
+  /** A load of 70 to 72 requests/s needs just under eight replicas with their margin. */
   @ParameterizedTest
   @CsvSource({"8, 8, 8", "9, 9, 9", "8, 9, 9"})
-  void aBarelySpareReplicaStaysBesideAFixedUseAndWhileItStarts(int running, int desired, int kept) {
-    HeadroomTask plain = task(NOW, 0, second -> second % 120 == 0 ? 58 : 60, running);
+  void aBarelySpareReplicaStaysAlsoWhileItStarts(int running, int desired, int kept) {
+    HeadroomTask plain = task(NOW, 0, second -> second % 120 == 0 ? 70 : 72, running);
 
-    assertThat(countWithAFixedUse(plain, 12, desired)).isEqualTo(kept);
+    assertThat(count(plain, desired)).isEqualTo(kept);
   }
 
   /** The load goes between 255 and 345 requests/s in 20 minutes, and is now near its lowest. */
@@ -139,13 +138,12 @@ class HeadroomEstimatorTest {
   void aLoadThatSwingsKeepsTheReplicasOfItsLastPeak() {
     LongToDoubleFunction load = second -> 300 - 45 * Math.cos(Math.PI * (second - NOW) / 600);
 
-    assertThat(countWithAFixedUse(task(NOW, 0, load, 39), 0, 39)).isEqualTo(39);
+    assertThat(count(task(NOW, 0, load, 39), 39)).isEqualTo(39);
   }
 
-  private int countWithAFixedUse(HeadroomTask plain, double fixed, int desired) {
+  private int count(HeadroomTask plain, int desired) {
     Measurement measured =
-        new Measurement(
-            Optional.empty(), Optional.empty(), false, 1, load -> load + fixed, Optional.empty());
+        new Measurement(Optional.empty(), Optional.empty(), false, 1, Optional.empty());
     HeadroomTask task =
         new HeadroomTask(
             plain.window(),

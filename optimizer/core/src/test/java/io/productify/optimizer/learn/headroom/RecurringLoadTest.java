@@ -16,6 +16,7 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
@@ -65,11 +66,13 @@ class RecurringLoadTest {
               new HeadroomTask.Pace(1, 1, 0),
               100,
               100.0 * max,
-              running,
+              new HeadroomTask.Replicas(running, running),
               99.9,
               7,
               0,
-              DataQuality.COMPLETE);
+              DataQuality.COMPLETE,
+              Optional.empty(),
+              OptionalDouble.empty());
       double[] needed = book.estimate(task, OptionalDouble.empty()).requestsPerSecond();
       int ordered = Math.max(task.countFor(needed[1]), Math.min(running, task.countFor(needed[0])));
       if (100 * Math.min(running, ordered) < rates[minute]) {
@@ -103,11 +106,13 @@ class RecurringLoadTest {
               pace,
               100,
               2000,
-              10,
+              new HeadroomTask.Replicas(10, 10),
               99.9,
               7,
               0,
-              DataQuality.COMPLETE);
+              DataQuality.COMPLETE,
+              Optional.empty(),
+              OptionalDouble.empty());
       learner.observe(task);
       needed = learner.serve(task, 1, 1).requestsPerSecond()[2];
     }
@@ -185,11 +190,13 @@ class RecurringLoadTest {
               new HeadroomTask.Pace(3, 1, 0),
               100,
               2000,
-              1,
+              new HeadroomTask.Replicas(1, 1),
               99.9,
               7,
               0,
-              DataQuality.COMPLETE);
+              DataQuality.COMPLETE,
+              Optional.empty(),
+              OptionalDouble.empty());
       needed = book.estimate(task, OptionalDouble.empty()).requestsPerSecond();
     }
     assertThat(needed[3]).as("the fourth night").isLessThanOrEqualTo(100);

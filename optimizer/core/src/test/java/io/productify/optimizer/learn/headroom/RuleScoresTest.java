@@ -9,6 +9,8 @@ import io.productify.optimizer.learn.headroom.HeadroomRule.Basis;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -26,11 +28,13 @@ class RuleScoresTest {
         new HeadroomTask.Pace(startupSteps, 1, 0),
         10,
         mostServed,
-        1,
+        new HeadroomTask.Replicas(1, 1),
         99,
         7,
         0,
-        DataQuality.COMPLETE);
+        DataQuality.COMPLETE,
+        Optional.empty(),
+        OptionalDouble.empty());
   }
 
   private static ReferenceLoads seeing(double newest, int steps) {
@@ -94,21 +98,6 @@ class RuleScoresTest {
       records.play(task(200, 1 + step % 2, 1000), seeing(200, 3), 0, step % 10 == 9 ? 400 : 200);
     }
     assertThat(records.choose(99.9, 0).factor()).isGreaterThanOrEqualTo(2);
-  }
-
-  /** The nearest float to 0.1 is above it, and would need a second replica of 0.1 requests/s. */
-  @Test
-  void aPackedOutlookAsksForTheSameLoadsAndNeverForMore() {
-    ReferenceLoads references = seeing(0.1, 3);
-    references.forecasts()[4][1] = 0.3;
-    references.spikes()[2] = 0.7;
-    ReferenceLoads unpacked = ReferenceLoads.unpacked(references.packed());
-    for (HeadroomRule rule : HeadroomRule.ALL) {
-      for (int step = 0; step < 3; step++) {
-        double need = references.need(rule, step);
-        assertThat(unpacked.need(rule, step)).isBetween(need * (1 - 1e-6), need);
-      }
-    }
   }
 
   @Test

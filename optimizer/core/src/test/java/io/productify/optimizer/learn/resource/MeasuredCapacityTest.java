@@ -12,13 +12,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MeasuredCapacityTest {
 
   /** It is full at 40 requests/s. */
-  private static final Resource CPU = Resource.of("CPU", 2, 1, new Resource.Demand(0.05, 0));
+  private static final Resource CPU = Resource.of("CPU", 2, 1, 0.05);
 
-  /** They are full at 20 requests/s, and a crawler holds four of all. */
-  private static final Resource THREADS = Resource.of("threads", 8, 6, new Resource.Demand(0.4, 4));
+  /** They are full at 20 requests/s. */
+  private static final Resource THREADS = Resource.of("threads", 8, 6, 0.4);
 
   private static MeasuredCapacity of(Resource... resources) {
-    return new MeasuredCapacity(List.of(resources), 90, Optional.empty(), 0, Work.UNKNOWN, 0);
+    return new MeasuredCapacity(List.of(resources), Optional.empty(), 0, Work.UNKNOWN, 0);
   }
 
   @Test
@@ -28,14 +28,6 @@ class MeasuredCapacityTest {
     assertThat(both.highestCapacity()).isCloseTo(18, within(1e-9));
     assertThat(both.setting(both.highestCapacity())).contains(THREADS);
     assertThat(both.setting(12)).isEmpty();
-  }
-
-  @Test
-  void theFixedUseCountsAsLoadOnlyAsFarAsItsResourceIsTheLimit() {
-    assertThat(of(CPU, THREADS).withFixedUse(90, 18)).isCloseTo(100, within(1e-9));
-    assertThat(of(CPU, THREADS).ceilingRate()).isCloseTo(18 * 0.9, within(1e-9));
-    assertThat(of(CPU, THREADS).withFixedUse(90, 9)).isEqualTo(90);
-    assertThat(of(CPU, THREADS).withFixedUse(0, 18)).isZero();
   }
 
   @Test
@@ -57,7 +49,7 @@ class MeasuredCapacityTest {
       String when, double cpuSeconds, double openSeconds, double rate) {
     MeasuredCapacity known =
         new MeasuredCapacity(
-            List.of(), 90, Optional.empty(), 0, new Work(0, cpuSeconds, 0, 1), openSeconds);
+            List.of(), Optional.empty(), 0, new Work(0, cpuSeconds, 0, 1), openSeconds);
 
     assertThat(known.idleRate(0.3)).as(when).isCloseTo(rate, within(1e-9));
   }
@@ -65,7 +57,7 @@ class MeasuredCapacityTest {
   @Test
   void theTargetOfAnEarlierAutoscalerIsAFloorWithItsHeadroomIncluded() {
     MeasuredCapacity known =
-        new MeasuredCapacity(List.of(CPU), 90, Optional.of(CPU.statedAt(0.7)), 0, Work.UNKNOWN, 0);
+        new MeasuredCapacity(List.of(CPU), Optional.of(CPU.statedAt(0.7)), 0, Work.UNKNOWN, 0);
 
     assertThat(known.earlierCapacity()).isCloseTo(28, within(1e-9));
     assertThat(known.includesHeadroom(known.earlierCapacity())).isTrue();

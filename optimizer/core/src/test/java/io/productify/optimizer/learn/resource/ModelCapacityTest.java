@@ -116,7 +116,7 @@ class ModelCapacityTest {
     ModelCapacity capacity = capacity(learned(any -> 0));
 
     assertThat(capacity.limit()).isEqualTo(ModelCapacity.Limit.SLOTS);
-    assertThat(capacity.gpu().demand().perRequest()).isCloseTo(DEMAND, withinPercentage(5));
+    assertThat(capacity.gpu().demand()).isCloseTo(DEMAND, withinPercentage(5));
     assertThat(capacity.tokensPerSecond()).isCloseTo(0.9 * 2667, withinPercentage(5));
   }
 

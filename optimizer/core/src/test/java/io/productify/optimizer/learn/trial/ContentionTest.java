@@ -66,9 +66,9 @@ class ContentionTest {
   void replicasThatAreUnreadyAreDoubledToo() {
     Trial.Reading saturated = new Trial.Reading(now, 5, 100, 1);
 
-    assertThat(ScaleUpTest.NONE.begun(saturated, new Allowance(5, 5, 100)).replicas())
+    assertThat(ScaleUpTest.NONE.doubled(saturated, new Allowance(5, 5, 100)).replicas())
         .isEqualTo(20);
-    assertThat(ScaleUpTest.NONE.begun(saturated, new Allowance(5, 0, 100)).replicas())
+    assertThat(ScaleUpTest.NONE.doubled(saturated, new Allowance(5, 0, 100)).replicas())
         .isEqualTo(10);
   }
 }

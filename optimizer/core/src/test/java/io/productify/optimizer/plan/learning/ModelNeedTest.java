@@ -84,7 +84,7 @@ class ModelNeedTest {
     model =
         Optional.of(
             new ModelCapacity(
-                Resource.of("GPU", 1, 0.5, new Resource.Demand(0.5, 0)),
+                Resource.of("GPU", 1, 0.5, 0.5),
                 ModelCapacity.Limit.SLOTS,
                 0.7,
                 64,

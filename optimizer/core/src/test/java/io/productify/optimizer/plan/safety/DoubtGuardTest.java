@@ -105,7 +105,10 @@ class DoubtGuardTest {
   void ofSeveralFloorsTheHighestIsTakenAndNamed() {
     Fleet fleet = new Fleet(10, 0, UP_TO_20, WIDE);
     List<Floor> floors =
-        List.of(Floor.inDoubt(fleet, "half is missing"), Floor.ofARollback(15), Floor.ofATrial(12));
+        List.of(
+            Floor.inDoubt(fleet, "half is missing"),
+            new Floor(15, Cause.DEATH),
+            new Floor(12, Cause.TRIAL, "testing whether more replicas reduce errors or latency"));
 
     SafePlan raised =
         admit(
@@ -119,7 +122,7 @@ class DoubtGuardTest {
 
   @Test
   void slowAnswersRaiseACountWithinLimitsAndBudget() {
-    ServedSteps slow = new ServedSteps(1, 2, true, List.of(Floor.ofSlowResponses(14)), 0);
+    ServedSteps slow = new ServedSteps(1, 2, true, List.of(new Floor(14, Cause.OVERLOADED)), 0);
     Plan plan = counts(10, 10, 16);
     SafePlan raised = admit(new Fleet(10, 0, UP_TO_20, WIDE), OptionalLong.empty(), plan, slow);
     assertThat(raised.desired()).containsExactly(14, 16);

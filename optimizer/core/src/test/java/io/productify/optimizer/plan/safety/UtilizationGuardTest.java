@@ -3,9 +3,9 @@ package io.productify.optimizer.plan.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.learn.trial.Allowance;
+import io.productify.optimizer.plan.safety.UtilizationGuard.Allowed;
+import io.productify.optimizer.plan.safety.UtilizationGuard.OtherTest;
 import io.productify.optimizer.plan.safety.UtilizationGuard.Reading;
-import io.productify.optimizer.plan.safety.UtilizationGuard.Situation;
-import io.productify.optimizer.plan.safety.UtilizationGuard.Tests;
 import io.productify.optimizer.plan.safety.UtilizationGuard.Use;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UtilizationGuardTest {
 
   private UtilizationGuard guard = UtilizationGuard.NONE;
-  private Tests tests = Tests.NONE;
+  private OtherTest tests = OtherTest.NONE;
   private int most = 100;
   private int running = 10;
   private long now = 1_000_000;
@@ -29,13 +29,17 @@ class UtilizationGuardTest {
   private int step(double load, double cores) {
     now += 30;
     Reading reading =
-        new Reading(load, 100, List.of(new Use("CPU", cores, cores, 0.6, 0.7, 2)), tests);
-    Situation situation = new Situation(now, running, new Allowance(running, 0, most), 30);
-    guard = guard.after(reading, situation);
+        new Reading(
+            now, List.of(new Use("CPU", running, cores, cores, 0.7, 2, cores / 2)), load, tests);
+    guard = guard.after(reading, new Allowance(running, 0, most), 90);
     running =
         Math.max(
-            Math.max(2, guard.againstRemovals(reading, situation).replicas()),
-            guard.aboveTheCeiling(reading).map(Floor::replicas).orElse(0));
+            Math.max(
+                2,
+                guard
+                    .againstRemovals(reading, new Allowed(load, 100, _ -> 0.6), running)
+                    .replicas()),
+            guard.aboveTheCeiling(reading, running).replicas());
     return running;
   }
 
@@ -73,6 +77,18 @@ class UtilizationGuardTest {
   }
 
   @Test
+  void saturatedReplicasAreDoubledUntilTheirUseShows() {
+    assertThat(counts(count -> Math.min(2, 28.0 / count))).containsExactly(10, 20, 40);
+  }
+
+  @Test
+  void aSaturationDoesNotWaitForTheBackoffOfAMereCeiling() {
+    counts(count -> 1);
+
+    assertThat(step(100, 2)).isEqualTo(20);
+  }
+
+  @Test
   void theLimitsWin() {
     most = 12;
 
@@ -82,11 +98,11 @@ class UtilizationGuardTest {
   @Test
   void afterAnotherTestThatDidNotHelpTheCountOfBeforeReturns() {
     step(1000, 0.6);
-    tests = Tests.OPEN;
+    tests = OtherTest.OPEN;
     running = 20;
     assertThat(step(100, 1)).isEqualTo(20);
 
-    tests = Tests.INEFFECTIVE;
+    tests = OtherTest.INEFFECTIVE;
 
     assertThat(counts(count -> 1)).containsExactly(20, 10);
   }

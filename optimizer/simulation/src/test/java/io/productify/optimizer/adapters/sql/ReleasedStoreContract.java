@@ -36,6 +36,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Opens the stores that the releases have written, in both databases. */
 abstract class ReleasedStoreContract {
 
+  /** The scores of headroom rules that no longer exist, and the fit of the error curve. */
+  private static final String REMOVED =
+      "headroom\\.rule\\.(yesterday|three_days|last_week|two_weeks)_.*|replica\\.histogram\\.steepness .*";
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** Returns a database with what a release has written. */
@@ -153,6 +157,7 @@ abstract class ReleasedStoreContract {
         .containsAll(
             migrated
                 .lines()
+                .filter(line -> !line.matches(REMOVED))
                 .filter(line ->
                     !line.matches(
                         "replica\\.(capacity|startup_seconds|probe_loss|background|trial).*"))
@@ -213,6 +218,7 @@ abstract class ReleasedStoreContract {
   private static List<String> unmigrated(String document) {
     return document
         .lines()
+        .filter(line -> !line.matches(REMOVED))
         .filter(line ->
             !line.matches(
                 "(replica\\.(outage|doubt|former_rate|former_stretch|suspect|cost|version|capacity|concurrency_limit|highest_rate|stretch|since|limit|probe\\.replicas)|outcomes\\.refused)[ .].*"))

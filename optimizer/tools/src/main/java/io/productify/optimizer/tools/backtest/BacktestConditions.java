@@ -2,7 +2,7 @@ package io.productify.optimizer.tools.backtest;
 
 import static io.productify.optimizer.tools.Tool.require;
 
-import io.productify.optimizer.learn.cpu.Ceiling;
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.plan.engine.Engine;
 import io.productify.optimizer.plan.engine.Engine.Need;
 import io.productify.optimizer.plan.engine.EngineRegistry;
@@ -218,7 +218,7 @@ final class BacktestConditions {
     if (serviceLevels.isEmpty()) {
       serviceLevels = List.of(Double.toString(typed.forCpu().serviceLevel()));
     }
-    return typed.maxCpuShare().orElse(Ceiling.DEFAULT_SHARE);
+    return typed.maxCpuShare().orElse(Resource.USUAL_TARGET);
   }
 
   /** Returns a warning for each service level that is probably the decimals of the one before. */

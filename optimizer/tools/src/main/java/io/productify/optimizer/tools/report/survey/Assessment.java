@@ -1,8 +1,8 @@
 package io.productify.optimizer.tools.report.survey;
 
-import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.learn.resource.HiddenPool;
+import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.UsageHistory;
@@ -55,7 +55,7 @@ final class Assessment {
   private static final double MAX_STATED_PERCENT = 99.95;
 
   /** Below this share of its request, the CPU of a replica is not what makes it lose requests. */
-  private static final double LITTLE_CPU = Ceiling.DEFAULT_SHARE / 2;
+  private static final double LITTLE_CPU = Resource.USUAL_TARGET / 2;
 
   private static final String LOOKED_FULL =
       "its busy workers rest at one level at its peaks, as in a full pool that loses requests unseen";

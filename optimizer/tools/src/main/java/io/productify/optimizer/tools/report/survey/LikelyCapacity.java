@@ -1,7 +1,6 @@
 package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.learn.resource.Resource;
-import io.productify.optimizer.learn.resource.Resource.Demand;
 import io.productify.optimizer.plan.reason.LimitAdvice;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
@@ -10,37 +9,41 @@ import java.util.function.IntToDoubleFunction;
  * The load that the CPU and the workers of a replica allow. It is an estimate: a pool that nothing
  * exports can be full earlier.
  *
+ * @param fixedLoad the requests per second that would use as much CPU as all replicas do without
+ *     any
  * @param workers empty without response times
  * @param exported whether the size of their pool is exported, and not assumed
  */
-record LikelyCapacity(Resource cpu, Optional<Resource> workers, boolean exported) {
+record LikelyCapacity(
+    Resource cpu, double fixedLoad, Optional<Resource> workers, boolean exported) {
 
   /** Returns it; empty if the use or the request of CPU is not known. */
   static Optional<LikelyCapacity> of(ServiceHistory history, double cores) {
-    Demand demand = cpuDemand(history);
+    double peak = history.atHighest(history::load, history::load);
+    double perLoad =
+        history.atHighest(history::load, step -> history.cores(step) / history.load(step));
+    double demand = cpuDemand(history, peak, perLoad);
     double used = history.percentile(50, step -> history.cores(step) / history.ready(step));
     return Optional.of(Resource.of("CPU", cores, used, demand).statedAt(LimitAdvice.CPU_SHARE))
-        .filter(any -> cores > 0 && demand.perRequest() > 0)
+        .filter(any -> cores > 0 && demand > 0)
         .map(cpu ->
             new LikelyCapacity(
-                cpu, workers(history), history.exportedWorkers() == history.workers()));
+                cpu,
+                (perLoad / demand - 1) * peak,
+                workers(history),
+                history.exportedWorkers() == history.workers()));
   }
 
   /**
-   * Returns the line through the quietest and the busiest steps. Unless the load doubles between
-   * them and the use rises, all use counts as that of requests.
+   * Returns the slope of the line through the quietest and the busiest steps. Unless the load
+   * doubles between them and the use rises, all use counts as that of requests.
    */
-  private static Demand cpuDemand(ServiceHistory history) {
+  private static double cpuDemand(ServiceHistory history, double load, double perLoad) {
     IntToDoubleFunction quiet = step -> -history.load(step);
-    double load = history.atHighest(history::load, history::load);
-    double perLoad =
-        history.atHighest(history::load, step -> history.cores(step) / history.load(step));
     double slope =
         (perLoad * load - history.atHighest(quiet, history::cores))
             / (load - history.atHighest(quiet, history::load));
-    return history.loadDoubles() && slope > 0 && slope < perLoad
-        ? new Demand(slope, (perLoad - slope) * load)
-        : new Demand(perLoad, 0);
+    return history.loadDoubles() && slope > 0 && slope < perLoad ? slope : perLoad;
   }
 
   private static Optional<Resource> workers(ServiceHistory history) {
@@ -50,7 +53,7 @@ record LikelyCapacity(Resource cpu, Optional<Resource> workers, boolean exported
       return Optional.empty();
     }
     return Optional.of(
-        Resource.of("workers", history.workers(), busy, new Demand(seconds, 0))
+        Resource.of("workers", history.workers(), busy, seconds)
             .queueing(seconds, Optional.empty()));
   }
 
@@ -67,17 +70,16 @@ record LikelyCapacity(Resource cpu, Optional<Resource> workers, boolean exported
   }
 
   LikelyCapacity atCpu(double share) {
-    return new LikelyCapacity(cpu.statedAt(share), workers, exported);
+    return new LikelyCapacity(cpu.statedAt(share), fixedLoad, workers, exported);
   }
 
   LikelyCapacity ofCpuAlone() {
-    return new LikelyCapacity(cpu, Optional.empty(), false);
+    return new LikelyCapacity(cpu, fixedLoad, Optional.empty(), false);
   }
 
   /** Returns the replicas that keep each resource at its target. */
   int replicas(double load) {
-    return (int)
-        Math.ceil(Math.max(load / rate(), (load + cpu.demand().fixedLoad()) / rateOf(cpu)));
+    return (int) Math.ceil(Math.max(load / rate(), (load + fixedLoad) / rateOf(cpu)));
   }
 
   /** Returns the limit that is reached first, such as {@code 70 % of their CPU request}. */
@@ -91,14 +93,13 @@ record LikelyCapacity(Resource cpu, Optional<Resource> workers, boolean exported
   LimitAdvice advice() {
     return limitingWorkers()
         .map(pool -> exported ? LimitAdvice.ofPool(pool) : LimitAdvice.ofRate(rate()))
-        .orElseGet(() ->
-            LimitAdvice.ofCpu(rate(), workers.map(pool -> pool.demand().perRequest()).orElse(0.0)));
+        .orElseGet(() -> LimitAdvice.ofCpu(rate(), workers.map(Resource::demand).orElse(0.0)));
   }
 
   /** Returns the requests that a replica must be able to work on at once; 0 if it is not known. */
   int concurrency() {
     return workers
-        .map(pool -> (int) Math.ceil(rate() * pool.demand().perRequest() / pool.target() - 1e-9))
+        .map(pool -> (int) Math.ceil(rate() * pool.demand() / pool.target() - 1e-9))
         .orElse(0);
   }
 
