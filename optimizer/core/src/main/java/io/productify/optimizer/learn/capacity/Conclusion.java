@@ -87,6 +87,8 @@ final class Conclusion {
           causes(lacked, Math.max(0, knee.excess(harm)), false));
     }
     if (expired) {
+      // The rounds that have helped tell the capacity, also if the last one had no room.
+      updateCapacity();
       return new Result(afterTheDeadline(before, lacked), known + found, causes(lacked, 0, false));
     }
     measure();

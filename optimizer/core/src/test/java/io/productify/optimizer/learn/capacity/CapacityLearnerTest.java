@@ -107,6 +107,20 @@ class CapacityLearnerTest {
     assertThat(tried(8, 8, failedShare, 0.1)).isEqualTo(replicas);
   }
 
+  /** The highest count is 20, which ends only a part of the refusals. */
+  @Test
+  void aTestThatEndsAtTheHighestCountLearnsFromTheRoundThatHelped() {
+    play(40, 10, 900, 0);
+    accepts = 40;
+    play(4, 10, 900, 0);
+    play(20, 20, 900, 0);
+
+    learner.expire(now + 3600, 15, conditions());
+
+    assertThat(learner.isTrying()).isFalse();
+    assertThat(capacity()).as("keeps all 20 replicas").isLessThanOrEqualTo(900.0 / 20);
+  }
+
   /** One replica takes three seconds longer than the others. */
   @Test
   void oneSlowReplicaIsNoShortage() {
