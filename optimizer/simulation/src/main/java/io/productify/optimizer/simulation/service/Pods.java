@@ -81,6 +81,8 @@ public final class Pods {
   }
 
   /**
+   * Returns the pods as Prometheus sees them.
+   *
    * @param measuredShare of the replicas whose node is scraped
    */
   public List<Seen> seen(long now, double measuredShare) {
