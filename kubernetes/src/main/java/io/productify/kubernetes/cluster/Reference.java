@@ -16,8 +16,17 @@ public record Reference(String apiVersion, String kind, String namespace, String
   }
 
   String path() {
-    return "/apis/%s/namespaces/%s/%ss/%s"
-        .formatted(apiVersion, namespace, kind.toLowerCase(Locale.ROOT), Api.encoded(name));
+    return collection() + "/" + Api.encoded(name);
+  }
+
+  /** Returns the path of a list that has only this object. */
+  String listPath() {
+    return collection() + "?fieldSelector=" + Api.encoded("metadata.name=" + name);
+  }
+
+  private String collection() {
+    return "/apis/%s/namespaces/%s/%ss"
+        .formatted(apiVersion, namespace, kind.toLowerCase(Locale.ROOT));
   }
 
   @Override

@@ -123,12 +123,14 @@ public final class Restore {
       if (!refusal.isConflict() || attempts == 1) {
         throw refusal;
       }
-      Json again = api.get(scaler.reference().path());
-      PodAutoscaler newer =
-          scaler.isScaledObject()
-              ? PodAutoscaler.ofScaledObject(again)
-              : PodAutoscaler.ofHpa(again);
-      restore(newer.among(all), all, attempts - 1);
+      // The chart's role may list these objects, but not get one.
+      for (Json again : api.get(scaler.reference().listPath()).list("items")) {
+        PodAutoscaler newer =
+            scaler.isScaledObject()
+                ? PodAutoscaler.ofScaledObject(again)
+                : PodAutoscaler.ofHpa(again);
+        restore(newer.among(all), all, attempts - 1);
+      }
     }
   }
 

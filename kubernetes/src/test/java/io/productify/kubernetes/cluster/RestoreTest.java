@@ -66,6 +66,19 @@ class RestoreTest {
   }
 
   @Test
+  void aConflictNeedsNoRightsButToListAndToPatch() {
+    list(raised("shop"));
+    api.conflictOnce("shop");
+
+    restore.run(false);
+
+    assertThat(restored("shop")).isEqualTo(2);
+    assertThat(api.requests)
+        .containsExactly(
+            "GET " + HPAS, "GET scaledobjects", "PATCH shop", "GET " + HPAS, "PATCH shop");
+  }
+
+  @Test
   void aPromotedPrimaryGetsTheMinimumOfItsOriginal() {
     String promoted =
         "{metadata:{ownerReferences:[{apiVersion:'flagger.app/v1beta1',kind:Canary}]},spec:{minReplicas:1}}";

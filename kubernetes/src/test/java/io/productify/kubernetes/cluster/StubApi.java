@@ -10,8 +10,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An API server on loopback with fixed answers. Any other path is not found. */
 final class StubApi implements AutoCloseable {
@@ -21,7 +24,11 @@ final class StubApi implements AutoCloseable {
   /** The last patch of each object, by the last part of its path. */
   final Map<String, Json> patches = new ConcurrentHashMap<>();
 
+  /** The method and the last part of the path of each request. */
+  final List<String> requests = new CopyOnWriteArrayList<>();
+
   private final Map<String, Answer> answers = new ConcurrentHashMap<>();
+  private final Set<String> conflicts = ConcurrentHashMap.newKeySet();
   private final HttpServer server;
 
   private record Answer(int code, String body) {}
@@ -42,14 +49,23 @@ final class StubApi implements AutoCloseable {
     answers.put(name, new Answer(code, body));
   }
 
+  /** Lets the next patch of an object fail, as if another had written it meanwhile. */
+  void conflictOnce(String name) {
+    conflicts.add(name);
+  }
+
   private void serve(HttpExchange exchange) throws IOException {
     try (exchange) {
       String name = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
-      if (exchange.getRequestMethod().equals("PATCH")) {
+      requests.add(exchange.getRequestMethod() + " " + name);
+      if (exchange.getRequestMethod().equals("PATCH") && !conflicts.contains(name)) {
         byte[] patch = exchange.getRequestBody().readAllBytes();
         patches.put(name, Json.parse(new String(patch, StandardCharsets.UTF_8)));
       }
-      Answer answer = answers.getOrDefault(name, new Answer(404, "{}"));
+      Answer answer =
+          conflicts.remove(name)
+              ? new Answer(409, "{}")
+              : answers.getOrDefault(name, new Answer(404, "{}"));
       byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
       exchange.sendResponseHeaders(answer.code(), body.length);
       exchange.getResponseBody().write(body);
