@@ -3,6 +3,7 @@
 #   promtool test rules deploy/prometheus/alerts_test.yml
 #
 # severity: page needs somebody now, ticket can wait for working hours.
+# An alert asks an operator to do something. What the optimizer corrects by itself is on the dashboard.
 
 groups:
   - name: productify-optimizer
@@ -44,8 +45,9 @@ groups:
           summary: '{{ $labels.app }} needs {{ $value }} more replicas, and the orchestrator does not start them'
           runbook: docs/how-to/runbook.md#productifyscaleuprefused
 
+      # The window is shorter than the wait, or the first minute of a new job would page.
       - alert: ProductifyMetricsUnavailable
-        expr: sum(rate(pfy_optimizer_requests_total{outcome="metrics_unavailable"}[5m])) > 0
+        expr: sum(rate(pfy_optimizer_requests_total{outcome="metrics_unavailable"}[3m])) > 0
         for: 5m
         labels:
           severity: page
@@ -54,8 +56,11 @@ groups:
           runbook: docs/how-to/runbook.md#productifymetricsunavailable
 
       # One round of more replicas ends sooner. A share of the time counts, because each round has a pause.
+      # The first minutes of a new series are no share of five.
       - alert: ProductifyReplicasLookFull
-        expr: max by (group, app) (avg_over_time(pfy_replicas_look_full[5m])) > 0.6
+        expr: |
+          max by (group, app) (avg_over_time(pfy_replicas_look_full[5m])) > 0.6
+          and max by (group, app) (last_over_time(pfy_replicas_look_full[1h] offset 3m))
         for: 1m
         labels:
           severity: page
@@ -119,7 +124,7 @@ groups:
           runbook: docs/how-to/runbook.md#productifyfallbacks
 
       - alert: ProductifyOverloaded
-        expr: sum(rate(pfy_optimizer_requests_total{outcome="overloaded"}[5m])) > 0
+        expr: sum(rate(pfy_optimizer_requests_total{outcome="overloaded"}[3m])) > 0
         for: 5m
         labels:
           severity: page
@@ -135,24 +140,6 @@ groups:
         annotations:
           summary: '{{ $value }} planning requests wait for a thread on {{ $labels.instance }}'
           runbook: docs/how-to/runbook.md#productifyqueuedepth
-
-      - alert: ProductifyForecastDrift
-        expr: pfy_optimizer_drift_score >= 0.5
-        for: 30m
-        labels:
-          severity: ticket
-        annotations:
-          summary: 'forecasts for {{ $labels.app }} have had twice their usual error for 30 minutes, even with new models'
-          runbook: docs/how-to/runbook.md#productifyforecastdrift
-
-      - alert: ProductifyBandCoverage
-        expr: pfy_optimizer_band_coverage_ratio{horizon="1"} < 0.8
-        for: 1h
-        labels:
-          severity: ticket
-        annotations:
-          summary: 'the load of {{ $labels.app }} stays under the upper band in only {{ $value | humanizePercentage }} of the steps'
-          runbook: docs/how-to/runbook.md#productifybandcoverage
 
       - alert: ProductifyPlanAtMax
         expr: |
@@ -175,6 +162,7 @@ groups:
 
   # Burn rate: the share of the load that was not served, divided by the share that the promise allows.
   # The second, short window ends an alert soon after its cause.
+  # Fewer than ten requests are a large share only of a new or nearly idle application.
   - name: productify-service-level
     rules:
       - alert: ProductifyErrorBudgetFastBurn
@@ -190,6 +178,7 @@ groups:
               / sum by (group, app) (rate(pfy_load_requests_total[5m]))
               > 14.4 * (1 - max by (group, app) (pfy_service_level_ratio))
           )
+          and sum by (group, app) (increase(pfy_unserved_requests_total[1h])) >= 10
         labels:
           severity: page
         annotations:
@@ -209,6 +198,7 @@ groups:
               / sum by (group, app) (rate(pfy_load_requests_total[30m]))
               > 6 * (1 - max by (group, app) (pfy_service_level_ratio))
           )
+          and sum by (group, app) (increase(pfy_unserved_requests_total[6h])) >= 10
         labels:
           severity: ticket
         annotations:

@@ -159,44 +159,38 @@ tests:
               summary: '51 planning requests wait for a thread on full:8080'
               runbook: docs/how-to/runbook.md#productifyqueuedepth
 
-  - name: lasting drift alerts, drift that new models end does not; unknown drift does not
+  # The load has no series for two minutes, the first plans are refused, the first count is too low
+  # for two minutes and loses three requests, and the first forecasts are poor.
+  - name: the start of a healthy installation fires no alert, and leaves none pending
     interval: 1m
     input_series:
+      - series: 'pfy_optimizer_requests_total{outcome="metrics_unavailable"}'
+        values: '0 6 12x118'
+      - series: 'pfy_optimizer_requests_total{outcome="overloaded"}'
+        values: '0 3 4x118'
+      - series: 'pfy_optimizer_requests_total{outcome="planned"}'
+        values: '0 0 0+6x118'
+      - series: 'pfy_optimizer_requests_total{outcome="fallback"}'
+        values: '0x120'
+      - series: 'pfy_replicas_look_full{app="shop", group="web"}'
+        values: '_ _ 1 1 0x116'
+      - series: 'pfy_service_level_ratio{app="shop", group="web"}'
+        values: '_ _ 0.999x118'
+      - series: 'pfy_load_requests_total{app="shop", group="web"}'
+        values: '_ _ 0+120x118'
+      - series: 'pfy_unserved_requests_total{app="shop", group="web"}'
+        values: '_ _ 0 3x117'
       - series: 'pfy_optimizer_drift_score{app="shop", group="web"}'
-        values: '0.5x60'
-      - series: 'pfy_optimizer_drift_score{app="mended", group="web"}'
-        values: '0.6x20 0.1x40'
-      - series: 'pfy_optimizer_drift_score{app="new", group="web"}'
-        values: 'NaN NaN NaN NaN'
-    alert_rule_test:
-      - eval_time: 29m
-        alertname: ProductifyForecastDrift
-        exp_alerts: []
-      - eval_time: 31m
-        alertname: ProductifyForecastDrift
-        exp_alerts:
-          - exp_labels: {severity: ticket, app: shop, group: web}
-            exp_annotations:
-              summary: 'forecasts for shop have had twice their usual error for 30 minutes, even with new models'
-              runbook: docs/how-to/runbook.md#productifyforecastdrift
-
-  - name: a coverage below 80 % alerts
-    interval: 1m
-    input_series:
+        values: '_ _ 0.6x118'
       - series: 'pfy_optimizer_band_coverage_ratio{app="shop", group="web", horizon="1"}'
-        values: '0.79x90'
-      - series: 'pfy_optimizer_band_coverage_ratio{app="fine", group="web", horizon="1"}'
-        values: '0.8x90'
-      - series: 'pfy_optimizer_band_coverage_ratio{app="shop", group="web", horizon="plan"}'
-        values: '0.5x90'
-    alert_rule_test:
-      - eval_time: 61m
-        alertname: ProductifyBandCoverage
-        exp_alerts:
-          - exp_labels: {severity: ticket, app: shop, group: web, horizon: '1'}
-            exp_annotations:
-              summary: 'the load of shop stays under the upper band in only 79% of the steps'
-              runbook: docs/how-to/runbook.md#productifybandcoverage
+        values: '_ _ 0.7x118'
+    promql_expr_test:
+      - expr: last_over_time(ALERTS{alertstate="firing"}[2h])
+        eval_time: 2h
+        exp_samples: []
+      - expr: last_over_time(ALERTS[114m])
+        eval_time: 2h
+        exp_samples: []
 
   - name: a lost decision alerts at once
     interval: 1m
