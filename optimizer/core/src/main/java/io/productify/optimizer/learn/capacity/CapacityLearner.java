@@ -8,6 +8,7 @@ import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.resource.HiddenPool;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
 import io.productify.optimizer.learn.trial.Contention;
+import io.productify.optimizer.learn.trial.ScaleUpTest;
 import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.Slowness;
@@ -123,7 +124,7 @@ public final class CapacityLearner {
   public void exchange(Checkpoint state) {
     model = model.exchange(state);
     curve.exchange(state.part("histogram"));
-    shortage = shortage.exchange(state.part("shortage"));
+    shortage = shortage.exchange(state.part("shortage"), state.part("verdict"));
     verdict = verdict.exchange(state.part("verdict"));
     probe = probe.exchange(state.part("probe"));
 
@@ -149,6 +150,7 @@ public final class CapacityLearner {
         model.limit(),
         model.cap(),
         shortage.trial().newestEpochSecond(),
+        shortage.test().backoff(),
         verdict,
         limited > 0 && verdict.limited() > Conclusion.NOTABLE_SHARE * model.lastLoad(),
         probe,
@@ -164,7 +166,7 @@ public final class CapacityLearner {
     if (!model.hasBegun()
         || (float) latency != (float) latencySeconds
         || (float) weight != (float) slowWeight) {
-      shortage = Shortage.NONE;
+      shortage = shortage.closed();
       window = Sample.NONE;
       probe = probe.withoutFailure(probe.sinceEpochSecond());
       double first = model.proven() > 0 ? model.trusted() : Math.min(rate, objective.ceiling());
@@ -279,7 +281,8 @@ public final class CapacityLearner {
     collapsed =
         Trial.mostFail(sample.failedShare()) && fullness(sample, conditions) != Fullness.ROOM;
     double shedShare = counted.refused() > 0 ? sample.refused() / counted.refused() : 0;
-    if (!shortage.isOpen() && verdict.showsASharedLimit(sample, conditions.measured())) {
+    if (!shortage.isOpen()
+        && verdictAt(sample.endEpochSecond()).showsASharedLimit(sample, conditions.measured())) {
       window = Sample.NONE;
       return Causes.ofNewest(shedShare, 0);
     }
@@ -301,7 +304,10 @@ public final class CapacityLearner {
 
   /** Drops the verdict, because replicas have reached the limit of a resource since. */
   public void clearVerdict(long epochSecond) {
-    verdict = verdict.limited() > 0 ? verdict.onlyOnRefusals() : Verdict.NONE;
+    verdict = verdict.onlyOnRefusals();
+    if (verdict.limited() == 0) {
+      shortage = shortage.with(ScaleUpTest.NONE.with(shortage.trial()));
+    }
     probe = probe.ended(epochSecond);
   }
 
@@ -310,7 +316,7 @@ public final class CapacityLearner {
     Trial allowed = contention.trial();
     if (allowed.isOpen()
         && contention.hold().holds(epochSecond)
-        && verdict.backoff().sinceEpochSecond() <= allowed.before().epochSecond()) {
+        && shortage.test().backoff().sinceEpochSecond() <= allowed.before().epochSecond()) {
       clearVerdict(epochSecond);
     }
   }
@@ -364,7 +370,11 @@ public final class CapacityLearner {
     return conditions
         .refusalsAreOverload()
         .map(overload -> overload ? 0 : counted.refused())
-        .orElseGet(() -> verdict.limited(counted, strict, limited > 0));
+        .orElseGet(() -> verdictAt(counted.endEpochSecond()).limited(counted, strict, limited > 0));
+  }
+
+  private Verdict verdictAt(long epochSecond) {
+    return shortage.test().isPaused(epochSecond) ? verdict : Verdict.NONE;
   }
 
   private Fullness fullness(Sample sample, Conditions conditions) {
@@ -422,7 +432,7 @@ public final class CapacityLearner {
     probe = probe.failed(harm, model.lastLoad());
     window = Sample.NONE;
     shortage =
-        Shortage.of(harm, knee, conditions).raisedTo(Math.min(conditions.maxReplicas(), before));
+        shortage.begun(harm, knee, conditions).raisedTo(Math.min(conditions.maxReplicas(), before));
   }
 
   private void addToTheCurve(Sample sample, Conditions conditions) {
@@ -497,7 +507,7 @@ public final class CapacityLearner {
     window = Sample.NONE;
     verdict = free ? verdict : verdict.after(harm, conditions.objective());
 
-    if (verdict.explains(harm, knee)) {
+    if (verdictAt(harm.endEpochSecond()).explains(harm, knee)) {
       return 0;
     }
     boolean mild = knee.excess(harm) < Unloaded.OUTAGE && !knee.waits(harm, 2 * Slowness.FACTOR);
@@ -513,7 +523,7 @@ public final class CapacityLearner {
       return lost;
     }
 
-    shortage = Shortage.of(harm, knee, conditions);
+    shortage = shortage.begun(harm, knee, conditions);
     return 0;
   }
 
@@ -528,6 +538,7 @@ public final class CapacityLearner {
         conditions.refusalsAreOverload().isPresent()
             || fullness == Fullness.FULL
             || (fullness == Fullness.LIKELY_FULL && !shortage.hasRoom());
+    Verdict held = verdictAt(sample.endEpochSecond());
     boolean waits = !shed && sample.refused() > 0;
     Losses newestLosses = Losses.of(sample, knee.lost(turnover.excusingSlowness(sample)), waits);
     shortage = shortage.with(shortage.losses().plus(newestLosses));
@@ -543,26 +554,32 @@ public final class CapacityLearner {
     double own = probe.failedRate() > 0 && fullness == Fullness.FULL ? newestLosses.bad() : 0;
     probe = probe.booking(own);
     Causes newest = Causes.ofNewest(shed ? shedShare : 0, own).ofAProbe(0);
-    return shortage.isOpen() ? newest : newest.plus(conclude(conditions));
+    return shortage.isOpen() ? newest : newest.plus(conclude(held, conditions));
   }
 
   /** Learns from a trial that has ended. */
-  private Causes conclude(Conditions conditions) {
+  private Causes conclude(Verdict held, Conditions conditions) {
     double before = model.trusted();
     long since = shortage.first().endEpochSecond();
     Conditions known = seeing(conditions.without(free, false));
     Conclusion conclusion = new Conclusion(shortage, limited, model, known);
     probe = probe.unlessASurgeIn(shortage.newest());
-    Conclusion.Result result = conclusion.draw(verdict, probe);
+    Conclusion.Result result = conclusion.draw(held, probe);
     Causes causes =
         probe.failedRate() > 0 ? result.causes().ofAProbe(probe.booked()) : result.causes();
     probe = probe.withoutFailure(model.now());
 
     model = conclusion.learned().following(conditions);
     concluded = shortage.trial();
-    shortage = Shortage.NONE;
+    long end = shortage.newest().endEpochSecond();
+    shortage = shortage.closed();
     window = Sample.NONE;
-    verdict = result.verdict();
+    result
+        .finding()
+        .ifPresent(found -> {
+          verdict = found.verdict();
+          shortage = shortage.with(shortage.test().paused(end, found.firstSeconds()));
+        });
     limited = result.limited();
     if (model.trusted() < LARGE_FALL * before) {
       // A further fall does not hide the one that the capacity has not recovered from.
@@ -581,12 +598,14 @@ public final class CapacityLearner {
    * @param pauseSeconds time between two plans
    */
   public Causes expire(long epochSecond, long pauseSeconds, Conditions conditions) {
-    if (!shortage.isOpen()
-        || !shortage.trial().isOverdue(epochSecond, conditions.patienceSeconds() + pauseSeconds)) {
+    if (!shortage.isOpen()) {
       return Causes.NONE;
     }
-    shortage = shortage.ended(Trial.Result.EXPIRED, shortage.newest());
-    return conclude(conditions);
+    long patience = conditions.patienceSeconds() + pauseSeconds;
+    shortage = shortage.with(shortage.test().unlessOverdue(epochSecond, patience));
+    return shortage.isOpen()
+        ? Causes.NONE
+        : conclude(verdictAt(shortage.newest().endEpochSecond()), conditions);
   }
 
   /** Keeps the requests so far out of the error budget, because the SLO did not apply to them. */
@@ -729,7 +748,7 @@ public final class CapacityLearner {
     if (!model.hasBegun()) {
       return load > 0 ? Integer.MAX_VALUE : 0;
     }
-    if (failing && verdict.holds(epochSecond)) {
+    if (failing && shortage.test().isPaused(epochSecond)) {
       return 0;
     }
 
@@ -749,7 +768,7 @@ public final class CapacityLearner {
     // A slow dependency lowers the counted load, which returns as soon as it is fast again.
     boolean heldBack =
         conditions.approach() == Approach.UNTESTED
-            && verdict.holds(epochSecond)
+            && shortage.test().isPaused(epochSecond)
             && conditions.waitingSeconds() > Slowness.KNEE * conditions.usualSeconds();
     return probe.replicas() > 0
         ? probe.replicas()
@@ -758,7 +777,7 @@ public final class CapacityLearner {
 
   /** Tells whether a recent scale-up has not reduced the errors or the latency. */
   public boolean wasScaleUpIneffective(Objective objective, long epochSecond) {
-    return verdict.holds(epochSecond)
+    return shortage.test().isPaused(epochSecond)
         && verdict.relief().replicas() > verdict.harm().replicas()
         && (verdict.relief().badShare(objective) > objective.allowed()
             || model.knee(objective).queues(verdict.relief()));

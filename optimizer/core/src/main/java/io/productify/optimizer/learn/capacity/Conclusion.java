@@ -56,15 +56,24 @@ final class Conclusion {
   /**
    * The result.
    *
+   * @param finding empty if nothing of the degradation remains
    * @param limited the refusals per second of a rate limiter
    */
-  record Result(Verdict verdict, double limited, Causes causes) {}
+  record Result(Optional<Finding> finding, double limited, Causes causes) {}
+
+  /** A new verdict, and the time for which it holds unless it repeats the last one. */
+  record Finding(Verdict verdict, int firstSeconds) {}
 
   /** Returns the updated estimate. */
   LearnedReplica learned() {
     return model;
   }
 
+  /**
+   * Draws it.
+   *
+   * @param before the verdict that held until now
+   */
   Result draw(Verdict before, Probe probe) {
     probedRate = probe.failedRate();
     boolean expired = ended.trial().result() == Trial.Result.EXPIRED;
@@ -75,20 +84,29 @@ final class Conclusion {
                 && !ended.trial().madeItWorse());
     if (harm.requests() == 0 || relief.requests() == 0) {
       return new Result(
-          before.followedBy(Sample.NONE, ended.newest(), known + found, Backoff.FIRST_SECONDS),
+          finding(
+              new Verdict(
+                  Sample.NONE,
+                  ended.newest(),
+                  known + found > 0 ? known + found : before.limited()),
+              Backoff.FIRST_SECONDS),
           known + found,
           Causes.NONE);
     }
+    Verdict remainder = new Verdict(harm, relief, limiter(before));
     if (ended.trial().madeItWorse()) {
       // Such errors are not the usual ones, so the baseline learns nothing.
       return new Result(
-          before.followedBy(harm, relief, limiter(), Backoff.FIRST_SECONDS),
+          finding(remainder, Backoff.FIRST_SECONDS),
           known + found,
           causes(lacked, Math.max(0, knee.excess(harm)), false));
     }
     if (expired) {
       // The rounds that have helped tell the capacity, also if the last one had no room.
-      updateCapacity();
+      if (updateCapacity() && !model.hasServed() && knee.violatesSlo(relief)) {
+        // No rate was served well, and the replicas may be too few even now.
+        model = model.lowered(relief.rate());
+      }
       return new Result(afterTheDeadline(before, lacked), known + found, causes(lacked, 0, false));
     }
     measure();
@@ -97,7 +115,7 @@ final class Conclusion {
     boolean remains = found > 0 || knee.isDegraded(relief) || ended.trial().isIneffective();
     Sample last = found > 0 && ended.newest().refused() == 0 ? ended.harm() : ended.newest();
     return new Result(
-        remains ? before.followedBy(harm, relief, limiter(), Backoff.FIRST_SECONDS) : before,
+        remains ? finding(remainder, Backoff.FIRST_SECONDS) : Optional.empty(),
         known + found,
         causes(lacked || corrected, Math.max(0, knee.excess(last)), corrected));
   }
@@ -110,8 +128,12 @@ final class Conclusion {
     return Fullness.of(sample, known, model, conditions.objective()) == Fullness.ROOM;
   }
 
-  private double limiter() {
-    return found > 0 ? known + found : 0;
+  private static Optional<Finding> finding(Verdict verdict, int firstSeconds) {
+    return Optional.of(new Finding(verdict, firstSeconds));
+  }
+
+  private double limiter(Verdict before) {
+    return found > 0 ? known + found : before.limited();
   }
 
   /** Refusals that go on while replicas have room are a rate limiter's. */
@@ -143,17 +165,17 @@ final class Conclusion {
   /**
    * At the highest count, degradation at replicas that are not saturated is left alone for a while.
    */
-  private Verdict afterTheDeadline(Verdict before, boolean full) {
+  private Optional<Finding> afterTheDeadline(Verdict before, boolean full) {
     if (hasHelpedOnce()) {
-      return before;
+      return Optional.empty();
     }
     if (!ended.hasRoom() && found == 0 && isMild(full)) {
       model = new RelievedHarm(model, relief, relief, Onset.NONE, conditions).measured(false);
     } else if (found > 0 || (!full && !ended.hasRoom())) {
       Sample explained = ended.hasRoom() ? relief.withoutBadRequests() : relief;
-      return before.followedBy(explained, explained, limiter(), UNTRIED_HOLD_SECONDS);
+      return finding(new Verdict(explained, explained, limiter(before)), UNTRIED_HOLD_SECONDS);
     }
-    return before;
+    return Optional.empty();
   }
 
   /**

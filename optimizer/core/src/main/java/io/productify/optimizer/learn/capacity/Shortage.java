@@ -1,15 +1,19 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
+import io.productify.optimizer.learn.trial.ScaleUpTest;
 import io.productify.optimizer.learn.trial.Trial;
+import io.productify.optimizer.learn.trial.Trouble;
+import io.productify.optimizer.learn.trial.Trouble.Course;
+import io.productify.optimizer.learn.trial.Trouble.Loss;
 import io.productify.optimizer.load.Slowness;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A suspected lack of replicas, and the rounds of its {@link Trial}. While more replicas help and
- * requests stay degraded, another round follows. At the highest count, a round only waits for the
- * degradation to end. Immutable.
+ * A suspected lack of replicas. It tells a {@link ScaleUpTest} what the counted requests show, and
+ * the count of each round. At the highest count, a round only waits for the degradation to end.
+ * Immutable.
  *
  * @param first the requests that began it
  * @param harm the requests before this round
@@ -17,10 +21,11 @@ import java.util.stream.Stream;
  * @param relieved the requests before the last round that has helped; none before that
  */
 record Shortage(
-    Trial trial, Sample first, Sample harm, Sample relief, Sample relieved, Losses losses) {
+    ScaleUpTest test, Sample first, Sample harm, Sample relief, Sample relieved, Losses losses) {
 
   static final Shortage NONE =
-      new Shortage(Trial.NONE, Sample.NONE, Sample.NONE, Sample.NONE, Sample.NONE, Losses.NONE);
+      new Shortage(
+          ScaleUpTest.NONE, Sample.NONE, Sample.NONE, Sample.NONE, Sample.NONE, Losses.NONE);
 
   /**
    * The first round multiplies the count by at most this, because a dependency must take the
@@ -91,14 +96,24 @@ record Shortage(
     }
   }
 
-  static Shortage of(Sample harm, Knee knee, Conditions conditions) {
-    return NONE.round(harm, Sample.NONE, knee, conditions);
+  /** Begins a test. Its backoff is left to the {@link Verdict}, which knows what it was for. */
+  Shortage begun(Sample degraded, Knee knee, Conditions conditions) {
+    return closed().round(degraded, Sample.NONE, knee, conditions);
+  }
+
+  /** Returns it with only the backoff of its test. */
+  Shortage closed() {
+    return NONE.with(test.with(Trial.NONE));
+  }
+
+  Trial trial() {
+    return test.trial();
   }
 
   private Shortage round(Sample next, Sample helped, Knee knee, Conditions conditions) {
     int to = replicasFor(next, helped.requests() > 0, knee, conditions);
     return new Shortage(
-        new Trial(reading(next, next, 1, knee), to),
+        test.with(new Trial(reading(next, next, 1, knee), to)),
         first.requests() > 0 ? first : next,
         next,
         Sample.NONE,
@@ -143,11 +158,11 @@ record Shortage(
   }
 
   boolean isOpen() {
-    return harm.requests() > 0 && trial.result() == Trial.Result.OPEN;
+    return harm.requests() > 0 && trial().result() == Trial.Result.OPEN;
   }
 
   boolean hasRoom() {
-    return trial.to() >= (1 + MIN_GROWTH) * trial.from();
+    return trial().to() >= (1 + MIN_GROWTH) * trial().from();
   }
 
   Sample newest() {
@@ -155,34 +170,30 @@ record Shortage(
   }
 
   Shortage with(Losses other) {
-    return new Shortage(trial, first, harm, relief, relieved, other);
+    return new Shortage(test, first, harm, relief, relieved, other);
+  }
+
+  Shortage with(ScaleUpTest other) {
+    return with(other, relief);
+  }
+
+  private Shortage with(ScaleUpTest other, Sample newest) {
+    return new Shortage(other, first, harm, newest, relieved, losses);
   }
 
   Shortage raisedTo(int replicas) {
-    return new Shortage(trial.raisedTo(replicas), first, harm, relief, relieved, losses);
-  }
-
-  Shortage ended(Trial.Result result, Sample last) {
-    return new Shortage(
-        trial.ended(result, trial.to(), last.endEpochSecond()),
-        first,
-        harm,
-        last,
-        relieved,
-        losses);
+    return with(test.with(trial().raisedTo(replicas)));
   }
 
   Shortage after(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
-    return hasRoom() && sample.replicas() >= Math.min(trial.to(), conditions.maxReplicas())
+    return hasRoom() && sample.replicas() >= Math.min(trial().to(), conditions.maxReplicas())
         ? judged(sample, turnover, knee, conditions)
         : waiting(sample, turnover, knee, conditions);
   }
 
-  /**
-   * Waits for the new replicas. The degradation may end before they serve, and its first sample may
-   * have covered only a part of it.
-   */
+  /** Waits for the new replicas. The degradation may end before they serve. */
   private Shortage waiting(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
+    long end = sample.endEpochSecond();
     boolean goesOn = knee.isHealthy(sample) && relief.requests() > 0 && knee.isHealthy(relief);
     Sample pooled = goesOn ? relief.plus(sample) : sample;
 
@@ -191,19 +202,29 @@ record Shortage(
         && pooled.seconds() >= Math.min(first.seconds(), LONGEST_COMPARISON_SECONDS)) {
       // If it outlasts the warm-up and then ends at the same count, its cause was transient.
       boolean passed =
-          sample.replicas() <= trial.from()
-              && sample.endEpochSecond() - trial.before().epochSecond() > conditions.coldSeconds();
-      return ended(passed ? Trial.Result.PASSED : Trial.Result.HELPED, pooled);
+          sample.replicas() <= trial().from()
+              && end - trial().before().epochSecond() > conditions.coldSeconds();
+      return with(
+          test.after(Trouble.unmeasured(end, passed ? Course.PASSED : Course.RELIEVED)), pooled);
     }
-    if (sample.replicas() > trial.from()
-        && new Knee(harm, knee.objective()).failsFarMore(sample)
-        && !hasLostThroughput(sample, turnover, knee)) {
+    boolean replaced =
+        sample.replicas() > trial().from()
+            && new Knee(harm, knee.objective()).failsFarMore(sample)
+            && !hasLostThroughput(sample, turnover, knee);
+    Trouble seen = Trouble.unmeasured(end, replaced ? Course.REPLACED : Course.LASTING);
+    ScaleUpTest next = test.after(seen);
+    if (next.goesOn(seen)) {
       return round(sample, relieved, knee, conditions);
     }
-    Trial next = trial.waiting(sample.endEpochSecond());
-    if (sample.replicas() > trial.from() || !knee.isDegraded(sample)) {
-      return new Shortage(next, first, harm, pooled, relieved, losses);
+    if (sample.replicas() > trial().from() || !knee.isDegraded(sample)) {
+      return with(next, pooled);
     }
+    return with(next, pooled).measuredAgain(sample, turnover, knee, conditions);
+  }
+
+  /** Takes a further sample of the degradation before any new replica serves. */
+  private Shortage measuredAgain(
+      Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
     boolean worse = new Knee(harm, knee.objective()).isClearlyPassed(sample);
     // A jump of the load shows only in part at first.
     boolean answerMore =
@@ -227,10 +248,11 @@ record Shortage(
             : better ? harm : harm.atMost(POOLED_SAMPLES * sample.requests()).plus(sample);
     int to = replicasFor(whole, relieved.requests() > 0, knee, conditions);
     return new Shortage(
-        next.since(reading(whole, whole, 1, knee)).raisedTo(worse || !hasRoom() ? to : 0),
+        test.with(
+            trial().since(reading(whole, whole, 1, knee)).raisedTo(worse || !hasRoom() ? to : 0)),
         recovered ? sample : first,
         whole,
-        pooled,
+        relief,
         relieved,
         losses);
   }
@@ -251,20 +273,18 @@ record Shortage(
   private Shortage judged(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
     boolean falls = sample.responseSeconds() < DRAINING * relief.responseSeconds();
     boolean settled =
-        sample.endEpochSecond() - trial.completeEpochSecond() > Trial.SETTLING_SECONDS && !falls;
-    if (settled && !knee.queues(sample) && hasLostThroughput(sample, turnover, knee)) {
-      return ended(Trial.Result.WORSE, sample);
-    }
-    if (settled
-        && knee.violatesSlo(sample)
-        && new Knee(relief, knee.objective()).failsFarMore(sample)) {
-      // Something else has happened, so the harm before this round is no measure for it.
-      boolean helped =
-          trial.after(reading(relief, harm, remainder(relief, knee), knee), 0, 0).hasHelped();
-      return round(sample, helped ? harm : relieved, knee, conditions);
-    }
+        sample.endEpochSecond() - trial().completeEpochSecond() > Trial.SETTLING_SECONDS && !falls;
+    boolean surelyLost =
+        settled && !knee.queues(sample) && hasLostThroughput(sample, turnover, knee);
     Sample pooled =
-        settled ? relief.atMost(2 * harm.requests() - sample.requests()).plus(sample) : sample;
+        settled && !surelyLost
+            ? relief.atMost(2 * harm.requests() - sample.requests()).plus(sample)
+            : sample;
+    boolean lost = hasLostThroughput(pooled, turnover, knee);
+    boolean replaced =
+        settled
+            && knee.violatesSlo(sample)
+            && new Knee(relief, knee.objective()).failsFarMore(sample);
     boolean draining = falls && knee.queues(relief);
     boolean lasts =
         !draining
@@ -275,26 +295,34 @@ record Shortage(
         Math.max(
             draining || warming ? 2 * conditions.coldSeconds() : conditions.patienceSeconds(),
             Math.min(LONGEST_COMPARISON_SECONDS, harm.seconds()));
-    Trial next =
-        trial.after(
+    Course lasting = isOvertaken(pooled) ? Course.OVERTAKEN : Course.LASTING;
+    Loss likely = lost || hasCollapsed(pooled, knee) ? Loss.LIKELY : Loss.NONE;
+    Trouble seen =
+        new Trouble(
             reading(pooled, harm, remainder(pooled, knee), knee),
+            replaced ? Course.REPLACED : lasts ? lasting : Course.FADING,
+            surelyLost ? Loss.CERTAIN : likely,
             lasts ? Trial.SETTLING_SECONDS : patience,
             patience);
-    // Timeouts come in waves, so requests that wait are judged only by the whole round.
-    if (next.isIneffective() && hasLostThroughput(pooled, turnover, knee)) {
-      return ended(Trial.Result.WORSE, pooled);
+    Shortage next = with(test.after(seen), pooled);
+    if (next.test.goesOn(seen)) {
+      boolean helped = replaced ? hadHelped(knee) : next.trial().hasHelped();
+      return next.round(sample, helped ? harm : relieved, knee, conditions);
     }
-    if (next.isIneffective() && hasCollapsed(pooled, knee)) {
-      Trial rounds = new Trial(reading(first, first, 1, knee), trial.to());
-      return new Shortage(rounds, first, first, pooled, Sample.NONE, losses)
-          .ended(Trial.Result.WORSE, pooled);
-    }
-    if (next.isIneffective() && lasts && isOvertaken(pooled)) {
-      return round(sample, relieved, knee, conditions);
-    }
-    return next.hasHelped() && lasts
-        ? round(sample, harm, knee, conditions)
-        : new Shortage(next, first, harm, pooled, relieved, losses);
+    return next.trial().madeItWorse() && !lost ? next.asOneRound(knee) : next;
+  }
+
+  /** Tells whether the round had helped until the sample before the newest. */
+  private boolean hadHelped(Knee knee) {
+    return trial().after(reading(relief, harm, remainder(relief, knee), knee), 0, 0).hasHelped();
+  }
+
+  /** Joins the rounds, because all their replicas have caused a collapse. */
+  private Shortage asOneRound(Knee knee) {
+    Trial all =
+        new Trial(reading(first, first, 1, knee), trial().to())
+            .ended(trial().result(), trial().to(), relief.endEpochSecond());
+    return new Shortage(test.with(all), first, first, relief, Sample.NONE, losses);
   }
 
   /**
@@ -306,7 +334,8 @@ record Shortage(
     boolean slower = knee.queues(now) && now.responseSeconds() > harm.responseSeconds();
     double good =
         (1 - now.failedShare()) * (slower ? now.load() : Math.max(now.load(), harm.load()));
-    return trial.hasLostThroughput(new Trial.Reading(now.endEpochSecond(), now.replicas(), good, 1))
+    return trial()
+            .hasLostThroughput(new Trial.Reading(now.endEpochSecond(), now.replicas(), good, 1))
         && !Trial.mostFail(harm.failedShare())
         && !((knee.queues(now) || knee.queues(harm) || now.refused() > 0)
             && (turnover.mayBeCold() || Trial.mostFail(now.failedShare())));
@@ -356,16 +385,16 @@ record Shortage(
 
   /** Returns the harms that more replicas seem to have relieved, the latest first. */
   List<Sample> relievedHarms() {
-    boolean passed = trial.result() == Trial.Result.PASSED;
+    boolean passed = trial().result() == Trial.Result.PASSED;
     return Stream.of(
-            trial.hasHelped() || passed ? harm : Sample.NONE, passed ? Sample.NONE : relieved)
+            trial().hasHelped() || passed ? harm : Sample.NONE, passed ? Sample.NONE : relieved)
         .filter(each -> each.requests() > 0)
         .toList();
   }
 
-  Shortage exchange(Checkpoint state) {
+  Shortage exchange(Checkpoint state, Checkpoint backoff) {
     return new Shortage(
-        trial.exchange(state),
+        test.exchange(state, backoff),
         first.exchange(state, "first"),
         harm.exchange(state, "harm"),
         relief.exchange(state, "relief"),

@@ -2,21 +2,19 @@ package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.resource.MeasuredCapacity;
-import io.productify.optimizer.learn.trial.Backoff;
 
 /**
  * The record of an ineffective scale-up: the errors, slow responses, or refusals of a rate limiter
  * that more replicas have not ended. It explains a later sample only in the state in which it was
- * found. Immutable.
+ * found, and for as long as the backoff of its test holds. Immutable.
  *
  * @param harm the requests before the trial, without those of the rate limiter
  * @param relief those with its replicas
  * @param limited requests per second that a rate limiter refuses; 0 if none is known
- * @param backoff the time until the same degradation gets another scale-up test
  */
-record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
+record Verdict(Sample harm, Sample relief, double limited) {
 
-  static final Verdict NONE = new Verdict(Sample.NONE, Sample.NONE, 0, Backoff.NONE);
+  static final Verdict NONE = new Verdict(Sample.NONE, Sample.NONE, 0);
 
   /** The rate of a replica is clearly another from this multiple on. */
   private static final double OTHER_RATE = 1.25;
@@ -24,37 +22,15 @@ record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
   /** A harm is clearly another from this multiple on, and below its inverse. */
   private static final double OTHER_HARM = 2;
 
-  boolean holds(long epochSecond) {
-    return backoff.holds(epochSecond);
-  }
-
-  /**
-   * Returns the verdict after a trial. It holds longer if that trial has repeated the last one.
-   *
-   * @param firstSeconds the time for which a new verdict holds
-   */
-  Verdict followedBy(Sample before, Sample after, double refused, int firstSeconds) {
-    long now = after.endEpochSecond();
-    boolean repeats =
-        !holds(now)
-            && Math.abs(now - backoff.sinceEpochSecond() - backoff.seconds())
-                < Backoff.FIRST_SECONDS;
-    return new Verdict(
-        before,
-        after,
-        refused > 0 || !holds(now) ? refused : limited,
-        (repeats ? backoff : Backoff.NONE).repeated(now, firstSeconds));
-  }
-
   /** Returns this verdict as one that explains no harm, and still knows its rate limiter. */
   Verdict onlyOnRefusals() {
-    return new Verdict(Sample.NONE, Sample.NONE, limited, backoff);
+    return new Verdict(Sample.NONE, Sample.NONE, limited);
   }
 
   /** Drops the errors of this verdict once a sample has far fewer. */
   Verdict after(Sample sample, Objective objective) {
     return new Knee(harm, objective).failsFarLess(sample)
-        ? new Verdict(harm.withoutBadRequests(), relief.withoutBadRequests(), limited, backoff)
+        ? new Verdict(harm.withoutBadRequests(), relief.withoutBadRequests(), limited)
         : this;
   }
 
@@ -65,8 +41,7 @@ record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
    */
   double limited(Sample sample, Fullness fullness, boolean limiting) {
     double noise = Knee.SIGNIFICANT * Math.sqrt(limited / sample.seconds());
-    if (!holds(sample.endEpochSecond())
-        || sample.refused() + noise < limited / OTHER_HARM
+    if (sample.refused() + noise < limited / OTHER_HARM
         || (fullness != Fullness.ROOM && !limiting)) {
       return 0;
     }
@@ -84,7 +59,7 @@ record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
    * of the trial did not have are never explained.
    */
   boolean explains(Sample sample, Knee knee) {
-    return holds(sample.endEpochSecond())
+    return harm.requests() > 0
         && sample.rate() < OTHER_RATE * harm.highestRate()
         && (isLike(harm, sample, knee) || sample.replicas() > harm.replicas())
         && isLike(
@@ -99,8 +74,7 @@ record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
    * timeouts come in waves, so the errors of one sample tell nothing.
    */
   boolean showsASharedLimit(Sample sample, MeasuredCapacity measured) {
-    return holds(sample.endEpochSecond())
-        && relief.replicas() > harm.replicas()
+    return relief.replicas() > harm.replicas()
         && relief.failedShare() > Unloaded.OUTAGE
         && measured.fillsAPool(Math.min(relief.inProgress(), sample.inProgress()))
         && throughput(sample) < OTHER_HARM * Math.max(throughput(harm), throughput(relief));
@@ -126,7 +100,6 @@ record Verdict(Sample harm, Sample relief, double limited, Backoff backoff) {
     return new Verdict(
         harm.exchange(state, "harm"),
         relief.exchange(state, "relief"),
-        state.number("limited", limited),
-        backoff.exchange(state));
+        state.number("limited", limited));
   }
 }

@@ -24,7 +24,11 @@ public record CpuLimit(double tried, double confirmed) {
     boolean begins =
         round.isOpen() && round.before().epochSecond() != before.before().epochSecond();
     double known = confirmed;
-    if (before.isOpen() && (begins || round.result() != Trial.Result.OPEN)) {
+    boolean judged =
+        round.result() != Trial.Result.OPEN
+            && round.result() != Trial.Result.PASSED
+            && cpu.warmCores().isPresent();
+    if (before.isOpen() && (begins || judged)) {
       known = begins || round.hasHelped() ? tried : 0;
     } else if (!before.isOpen() && confirmed > 0 && 2 * cores > confirmed) {
       known = Math.max(full / confirmed, confirmed / full) > OTHER_LIMIT ? full : confirmed;

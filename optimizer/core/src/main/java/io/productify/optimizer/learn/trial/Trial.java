@@ -39,6 +39,8 @@ public record Trial(
     IN_VAIN,
     /** The replicas have lowered the throughput. {@link Contention} removes them. */
     WORSE,
+    /** The load or the symptom has changed meanwhile, so another round follows. */
+    INCONCLUSIVE,
     EXPIRED
   }
 
@@ -159,7 +161,7 @@ public record Trial(
   }
 
   /** Returns this trial at a time when its replicas do not serve yet. */
-  public Trial waiting(long epochSecond) {
+  Trial waiting(long epochSecond) {
     return new Trial(before, to, epochSecond, epochSecond, result);
   }
 

@@ -6,6 +6,8 @@ import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.learn.trial.Allowance;
 import io.productify.optimizer.learn.trial.ScaleUpTest;
 import io.productify.optimizer.learn.trial.Trial;
+import io.productify.optimizer.learn.trial.Trouble;
+import io.productify.optimizer.learn.trial.Trouble.Course;
 import io.productify.optimizer.load.Slowness;
 import java.util.Comparator;
 import java.util.List;
@@ -131,15 +133,12 @@ public record UtilizationGuard(
     // A saturation does not wait for a test against a mere ceiling, or for its backoff.
     ScaleUpTest known = use.isSaturated() && !saturated ? ScaleUpTest.NONE : test;
     ScaleUpTest judged = judged(known, reading, allowed, patienceSeconds);
+    if (judged.trial().result() == Trial.Result.INCONCLUSIVE) {
+      ScaleUpTest larger = judged.begun(reading.ofTheTest(), ScaleUpTest.GROWTH * calm, allowed);
+      return new UtilizationGuard(seen, larger, false, calm);
+    }
     boolean alone = reading.other == OtherTest.NONE;
     ScaleUpTest next = judged;
-    if (judged.trial().isIneffective() && known.isOpen() && !saturated) {
-      // A rising load may have hidden the effect of a few more replicas.
-      ScaleUpTest larger =
-          known.with(Trial.NONE).begun(reading.ofTheTest(), ScaleUpTest.GROWTH * calm, allowed);
-      return new UtilizationGuard(
-          seen, larger.isOpen() && use.pressure() > 1 ? larger : judged, false, calm);
-    }
     // Until the rates show all running replicas, these may be enough.
     if (use.replicas >= allowed.running() && use.isSaturated()) {
       next = judged.doubled(reading.ofTheTest(), allowed);
@@ -157,27 +156,41 @@ public record UtilizationGuard(
         (alone && quiet) || calm == 0 ? allowed.running() : calm);
   }
 
-  private static ScaleUpTest judged(
-      ScaleUpTest test, Reading reading, Allowance allowed, int patienceSeconds) {
+  private ScaleUpTest judged(
+      ScaleUpTest known, Reading reading, Allowance allowed, int patienceSeconds) {
     Trial.Reading now = reading.ofTheTest();
-    Trial trial = test.trial();
     if (now.replicas() == 0) {
-      return trial.isOverdue(now.epochSecond(), patienceSeconds) ? test.with(Trial.NONE) : test;
+      return known.unlessOverdue(now.epochSecond(), patienceSeconds);
     }
-    if (!test.isOpen()) {
+    if (!known.isOpen()) {
       // A backoff ends with the trouble in which it began.
-      return now.symptom() < Resource.FULL ? ScaleUpTest.NONE : test.with(Trial.NONE);
+      return now.symptom() < Resource.FULL ? ScaleUpTest.NONE : known.with(Trial.NONE);
     }
-    boolean waiting = now.replicas() <= trial.from();
-    if (waiting && allowed.running() <= trial.from() && now.symptom() < Slowness.SAFE_UTILIZATION) {
-      return test.with(Trial.NONE);
-    }
+    Trial trial = known.trial();
     // New replicas add to the work before they are known to serve.
-    double work = waiting && allowed.running() > trial.from() ? 0 : now.throughput();
-    return test.judged(
-        new Trial.Reading(now.epochSecond(), now.replicas(), work, now.symptom()),
-        now.symptom() >= 1,
-        patienceSeconds);
+    double work =
+        now.replicas() <= trial.from() && allowed.running() > trial.from() ? 0 : now.throughput();
+    boolean lost =
+        now.symptom() >= 1 && now.replicas() >= trial.to() && trial.hasLostThroughput(now);
+    return known.after(
+        new Trouble(
+            new Trial.Reading(now.epochSecond(), now.replicas(), work, now.symptom()),
+            course(trial, now, allowed),
+            lost ? Trouble.Loss.LIKELY : Trouble.Loss.NONE,
+            0,
+            patienceSeconds));
+  }
+
+  private Course course(Trial trial, Trial.Reading now, Allowance allowed) {
+    if (Math.max(now.replicas(), allowed.running()) <= trial.from()
+        && now.symptom() < Slowness.SAFE_UTILIZATION) {
+      return Course.PASSED;
+    }
+    if (now.symptom() < 1) {
+      return Course.FADING;
+    }
+    boolean few = Math.min(allowed.most(), ScaleUpTest.GROWTH * calm) > allowed.running();
+    return few && !saturated ? Course.OVERTAKEN : Course.LASTING;
   }
 
   /** Saturated replicas that die leave more load to the others, so their round doubles again. */
@@ -245,6 +258,9 @@ public record UtilizationGuard(
   /** Saves the test, or returns the saved one with the counts that this instance has seen. */
   public UtilizationGuard exchange(Checkpoint state) {
     return new UtilizationGuard(
-        counts, test.exchange(state), state.flag("saturated", saturated), calm);
+        counts,
+        test.exchange(state.part("trial"), state.part("in_vain")),
+        state.flag("saturated", saturated),
+        calm);
   }
 }
