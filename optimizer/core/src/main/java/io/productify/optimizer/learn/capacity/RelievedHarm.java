@@ -1,6 +1,7 @@
 package io.productify.optimizer.learn.capacity;
 
 import io.productify.optimizer.learn.capacity.Suspicion.Symptom;
+import io.productify.optimizer.learn.trial.Trial;
 import io.productify.optimizer.load.Slowness;
 
 /**
@@ -76,7 +77,10 @@ record RelievedHarm(
     boolean higher = cause() == Cause.HIGHER_RATE;
     double failed = onset.probedRate > 0 ? onset.probedRate : throughput();
     double shown = knee().safeShare(harm) * good();
-    LearnedReplica next = higher && conditions.measuresRate() ? replica.proving(shown) : replica;
+    // Some errors alone do not show that replicas have answered all that they can.
+    boolean full = queued() || harm.refused() > 0 || Trial.mostFail(harm.failedShare());
+    LearnedReplica next =
+        higher && full && conditions.measuresRate() ? replica.proving(shown) : replica;
     if (higher
         && onset.probedRate == 0
         && failed > (1 + ProvenRate.MARGIN) * replica.allowed(conditions).rate()) {

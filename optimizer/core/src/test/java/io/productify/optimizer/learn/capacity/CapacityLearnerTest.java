@@ -121,6 +121,18 @@ class CapacityLearnerTest {
     assertThat(capacity()).as("keeps all 20 replicas").isLessThanOrEqualTo(900.0 / 20);
   }
 
+  /** Each of the 20 replicas that the limits allow refuses 2 of its 45 requests/s. */
+  @Test
+  void aGuessFallsToTheRateOfReplicasThatAreStillTooFew() {
+    play(4, 5, 900, 0);
+    accepts = 43;
+    play(20, 20, 900, 0);
+
+    learner.expire(now + 3600, 15, conditions());
+
+    assertThat(capacity()).isLessThanOrEqualTo(900.0 / 20);
+  }
+
   /** One replica takes three seconds longer than the others. */
   @Test
   void oneSlowReplicaIsNoShortage() {
