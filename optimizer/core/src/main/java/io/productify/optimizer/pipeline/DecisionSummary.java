@@ -99,7 +99,8 @@ public record DecisionSummary(
       List<String> limits,
       List<String> corrections,
       Optional<Outcome> outcome,
-      String shortReason) {
+      String shortReason,
+      Circumstances circumstances) {
 
     /** Creates an answer without a short reason. */
     public Answer(
@@ -110,7 +111,16 @@ public record DecisionSummary(
         List<String> limits,
         List<String> corrections,
         Optional<Outcome> outcome) {
-      this(stepSeconds, planned, wholePlan, fallback, limits, corrections, outcome, "");
+      this(
+          stepSeconds,
+          planned,
+          wholePlan,
+          fallback,
+          limits,
+          corrections,
+          outcome,
+          "",
+          Circumstances.UNKNOWN);
     }
 
     public Answer {
@@ -132,7 +142,8 @@ public record DecisionSummary(
           decision.bindingLimits().orElse(List.of()),
           decision.plan().corrections().stream().map(Correction::reason).toList(),
           Optional.empty(),
-          ShortReason.of(decision));
+          ShortReason.of(decision),
+          Circumstances.of(decision));
     }
 
     private static List<Integer> listed(int[] counts) {
@@ -171,8 +182,7 @@ public record DecisionSummary(
    * @param health the kind of load, and the drift of its forecasts
    * @param demand expected demand, demand units
    * @param capacity capacity of one replica, demand units
-   * @param requestsPerSecondPerReplica capacity of one replica, requests per second; not in the
-   *     decision log
+   * @param requestsPerSecondPerReplica capacity of one replica, requests per second
    * @param model the forecast model; not in the decision log
    * @param present the series that Prometheus has; not in the decision log
    * @param slo the promised service level and its error budget; empty if prices decide
@@ -307,6 +317,23 @@ public record DecisionSummary(
         reason,
         Optional.empty(),
         List.of());
+  }
+
+  /** Returns this row as that of a request which was refused for a mistake in it. */
+  public DecisionSummary refused(Mode mode) {
+    return new DecisionSummary(
+        stamp,
+        target,
+        check,
+        counts,
+        askedBefore,
+        new Method(method.route(), mode, "", Map.of()),
+        answer,
+        load,
+        triggers,
+        reason,
+        Optional.of(ErrorCode.VALIDATION_FAILED),
+        shadows);
   }
 
   /** Returns this summary with the previous answer for the same target. */

@@ -151,6 +151,10 @@ public final class DecisionMetrics implements DecisionListener {
   /** Counts the missing request rate, which is the only required series. */
   @Override
   public void failed(DecisionSummary failure) {
+    if (failure.error().equals(Optional.of(ErrorCode.VALIDATION_FAILED))) {
+      // Nothing scales the application, so its next request stays due.
+      return;
+    }
     ScalingTarget target = failure.target();
     book.state(target.group(), target.app())
         .ifPresent(state -> ifShown(target, own -> own.showRequest(state)));

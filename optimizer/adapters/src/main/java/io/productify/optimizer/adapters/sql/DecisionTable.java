@@ -9,6 +9,7 @@ import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Orchestrator;
+import io.productify.optimizer.pipeline.Circumstances;
 import io.productify.optimizer.pipeline.Decision.Mode;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ErrorCode;
@@ -20,6 +21,7 @@ import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanRequest.Check;
 import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
@@ -108,6 +110,9 @@ final class DecisionTable {
           answer("fallback", DecisionSummary.Answer::fallback),
           new Column("reason", DecisionSummary::reason),
           answer("short_reason", DecisionSummary.Answer::shortReason),
+          answer("failed_share", answer -> Nullables.finite(answer.circumstances().failedShare())),
+          answer("marks", answer -> Cells.words(answer.circumstances().marks())),
+          load("replica_rps", load -> Nullables.finite(load.requestsPerSecondPerReplica())),
           new Column("error", d -> d.error().map(ErrorCode::label).orElse(null)),
           new Column(
               "limits",
@@ -292,7 +297,23 @@ final class DecisionTable {
             Cells.words(row.getString("limits")),
             List.of(),
             outcome(row),
-            Objects.requireNonNullElse(row.getString("short_reason"), "")));
+            Objects.requireNonNullElse(row.getString("short_reason"), ""),
+            hasCircumstances(row)
+                ? new Circumstances(
+                    Cells.number(row, "failed_share"),
+                    Cells.words(Cells.optionalText(row, "marks").orElse("")))
+                : Circumstances.UNKNOWN));
+  }
+
+  /** A command may read a store of schema 11, which no optimizer has updated yet. */
+  private static boolean hasCircumstances(ResultSet row) throws SQLException {
+    ResultSetMetaData columns = row.getMetaData();
+    for (int i = columns.getColumnCount(); i > 0; i--) {
+      if (columns.getColumnName(i).equals("marks")) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private static Optional<DecisionSummary.Load> load(ResultSet row) throws SQLException {
@@ -308,7 +329,7 @@ final class DecisionTable {
             new ForecastHealth(regime.get(), Cells.optionalDouble(row, "drift")),
             Cells.number(row, "demand"),
             Cells.number(row, "capacity"),
-            Double.NaN,
+            hasCircumstances(row) ? Cells.number(row, "replica_rps") : Double.NaN,
             Optional.empty(),
             Set.of(),
             slo(row)));

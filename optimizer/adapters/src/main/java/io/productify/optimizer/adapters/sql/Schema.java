@@ -19,7 +19,7 @@ import java.util.Set;
 final class Schema {
 
   /** Number of the newest file. */
-  static final int VERSION = 11;
+  static final int VERSION = 12;
 
   /** Number of the newest file that has changed what a reader selects. */
   private static final int READABLE = 11;

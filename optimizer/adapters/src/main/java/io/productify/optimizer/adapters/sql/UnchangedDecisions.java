@@ -22,8 +22,7 @@ final class UnchangedDecisions {
 
   private static final String NEXT =
       """
-      select id, at_millis, task_group, app, task, engine, mode, current_replicas, planned, fallback, error, outcome_error,
-        case when engine = 'none' then reason end as event
+      select id, at_millis, task_group, app, task, engine, mode, current_replicas, planned, fallback, error, outcome_error, marks, case when engine = 'none' then reason end as event
       from decisions where at_millis >= ? and at_millis < ? and (at_millis, id) > (?, ?) order by at_millis, id limit ?
       """;
 
@@ -96,6 +95,7 @@ final class UnchangedDecisions {
             row.getString("mode"),
             row.getBoolean("fallback"),
             row.getString("error"),
+            row.getString("marks"),
             row.getString("event"));
     Previous before = previous.get(target);
     if (before != null

@@ -13,6 +13,8 @@ import java.util.Optional;
 public enum Condition {
   /** The next request is overdue, so nothing scales the application. */
   NOT_ASKED(Status.HOLDING),
+  /** The policy has a mistake, so nothing scales the application. */
+  REFUSED(Status.HOLDING),
   /** The load needs more replicas than the highest count. */
   AT_MAX(Status.SHORT),
   /** The cluster has no room for the replicas. */

@@ -6,7 +6,6 @@ import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.DecisionSummary;
-import io.productify.optimizer.pipeline.ErrorCode;
 import io.productify.optimizer.pipeline.ShadowPlan;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,7 +94,11 @@ public record ServingState(
     return newest()
         .error()
         .map(error ->
-            error == ErrorCode.METRICS_UNAVAILABLE ? Condition.METRICS_MISSING : Condition.NO_PLAN)
+            switch (error) {
+              case METRICS_UNAVAILABLE -> Condition.METRICS_MISSING;
+              case VALIDATION_FAILED -> Condition.REFUSED;
+              default -> Condition.NO_PLAN;
+            })
         .or(() -> view.flatMap(ApplicationView::condition));
   }
 

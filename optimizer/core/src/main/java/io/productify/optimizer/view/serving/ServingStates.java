@@ -32,6 +32,9 @@ public final class ServingStates implements DecisionListener {
   private final Map<Key, Application> applications;
   private final ApplicationRegistry registry;
 
+  /** The time of the newest request of any application. */
+  private volatile Instant newestRequest = Instant.EPOCH;
+
   private record Key(String group, String app) {}
 
   /** One application. Thread-safe. */
@@ -92,9 +95,15 @@ public final class ServingStates implements DecisionListener {
       shadows.put(shadow.engine(), shadow);
     }
 
-    /** An application is in the map a moment before its first request is. */
-    synchronized boolean wasAsked() {
-      return askedAt != null;
+    /**
+     * An application is in the map a moment before its first request is. One that has never had a
+     * plan leaves soon after its last request, because the corrected policy may name another
+     * application.
+     */
+    synchronized boolean isShown(Instant now) {
+      return askedAt != null
+          && (answer != null
+              || Duration.between(askedAt, now).toSeconds() <= ServingState.LONGEST_WAIT_SECONDS);
     }
 
     synchronized ServingState state() {
@@ -139,11 +148,13 @@ public final class ServingStates implements DecisionListener {
 
   @Override
   public void decided(Decision decision) {
+    newestRequest = decision.stamp().now();
     application(decision.request().target()).decided(decision, DecisionSummary.of(decision));
   }
 
   @Override
   public void failed(DecisionSummary failure) {
+    newestRequest = failure.stamp().now();
     application(failure.target()).failed(failure);
   }
 
@@ -164,7 +175,9 @@ public final class ServingStates implements DecisionListener {
 
   /** Returns the state of an application; empty if it is not served. */
   public Optional<ServingState> state(String group, String app) {
-    return known(group, app).filter(Application::wasAsked).map(Application::state);
+    return known(group, app)
+        .filter(application -> application.isShown(newestRequest))
+        .map(Application::state);
   }
 
   /**
@@ -192,7 +205,7 @@ public final class ServingStates implements DecisionListener {
       all = List.copyOf(applications.values());
     }
     return all.stream()
-        .filter(Application::wasAsked)
+        .filter(application -> application.isShown(newestRequest))
         .map(Application::state)
         .sorted(
             Comparator.comparing((ServingState state) -> state.target().group())

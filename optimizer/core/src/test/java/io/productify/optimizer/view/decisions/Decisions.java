@@ -4,6 +4,7 @@ import io.productify.optimizer.forecast.accuracy.ForecastHealth;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.load.PluginSamples;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.pipeline.Circumstances;
 import io.productify.optimizer.pipeline.Decision.Mode;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ErrorCode;
@@ -78,7 +79,9 @@ public final class Decisions {
                 false,
                 List.of("max", "ramp_up"),
                 List.of(),
-                Optional.empty())),
+                Optional.empty(),
+                "",
+                new Circumstances(0.25, List.of("pause", "deploy")))),
         Optional.of(
             new DecisionSummary.Load(
                 250.25,
@@ -87,7 +90,7 @@ public final class Decisions {
                 new ForecastHealth("diurnal", OptionalDouble.of(0.25)),
                 15.5,
                 5,
-                Double.NaN,
+                81,
                 Optional.empty(),
                 Set.of(),
                 Optional.of(new SloStatus(99.9, 7, 99.94, 0.4, true)))),

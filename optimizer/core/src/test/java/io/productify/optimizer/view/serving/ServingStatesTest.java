@@ -172,6 +172,21 @@ class ServingStatesTest {
     assertThat(shop(book).openFailure()).isEmpty();
   }
 
+  @Test
+  void anApplicationThatNeverHadAPlanLeavesAQuarterOfAnHourAfterItsLastRequest() {
+    ServingStates book = book();
+    book.failed(
+        MadeDecisions.failed(request(SHOP), AT, new IllegalStateException())
+            .refused(Decision.Mode.SERVE));
+    assertThat(shop(book).condition(AT)).hasValue(Condition.REFUSED);
+
+    ScalingTarget corrected = ScalingTarget.of("web", "corrected", "");
+    book.decided(answer(corrected, AT.plusSeconds(900), 1));
+    assertThat(book.states()).hasSize(2);
+    book.decided(answer(corrected, AT.plusSeconds(901), 1));
+    assertThat(book.states()).extracting(ServingState::target).containsExactly(corrected);
+  }
+
   private static ShadowPlan shadow(String app, Integer... planned) {
     boolean failed = planned.length == 0;
     return new ShadowPlan(

@@ -49,7 +49,8 @@ public record ApplicationSummary(
               "metrics_missing",
               "in_doubt",
               "no_plan",
-              "not_asked"
+              "not_asked",
+              "refused"
             })
         @Nullable String trouble,
     @Schema(

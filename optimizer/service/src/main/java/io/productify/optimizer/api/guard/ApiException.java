@@ -108,6 +108,13 @@ public final class ApiException extends RuntimeException {
     return code;
   }
 
+  /** Returns the wrong fields; none for any other error. */
+  public List<Violation> violations() {
+    return details.get("violations") instanceof List<?> listed
+        ? listed.stream().map(Violation.class::cast).toList()
+        : List.of();
+  }
+
   public Map<String, Object> body() {
     Map<String, Object> body = new LinkedHashMap<>();
     body.put("error", code.label());

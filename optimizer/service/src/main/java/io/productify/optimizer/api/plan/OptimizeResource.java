@@ -101,8 +101,7 @@ public final class OptimizeResource {
     int tailPoints = given.number("tail", LONGEST_TAIL).orElse(DEFAULT_TAIL);
     given.requireValid();
     return planner
-        .inTime(reader.planRequest(body, tokenInHeader))
-        .map(request -> dryRun ? request.asDryRun() : request)
+        .inTime(reader.planRequest(body, tokenInHeader, dryRun))
         .chain(request -> plan(request, arrivedNanos))
         .map(decision ->
             OptimizeResponse.of(

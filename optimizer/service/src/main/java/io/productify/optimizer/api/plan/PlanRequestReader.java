@@ -10,6 +10,8 @@ import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.load.source.LoadSources;
 import io.productify.optimizer.pipeline.ErrorCode;
+import io.productify.optimizer.plan.engine.EngineRegistry;
+import io.productify.optimizer.plan.engine.UnknownEngineException;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanningSettings;
 import io.smallrye.mutiny.Uni;
@@ -36,18 +38,19 @@ final class PlanRequestReader {
   private final Outcomes outcomes;
   private final LoadSources sources;
   private final LoadSettings loadSettings;
+
+  private final Refusals refusals;
+  private final EngineRegistry engines;
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
 
   PlanRequestReader(
-      RequestGuard.Tokens tokens,
-      RequestReader reader,
-      Outcomes outcomes,
-      LoadSources sources,
-      PlanningSettings settings) {
+      RequestGuard.Tokens tokens, Outcomes outcomes, PlanningSettings settings, Refusals refusals) {
+    this.sources = refusals.sources();
     this.loadSettings = new LoadSettings(sources, settings.configured());
-    this.sources = sources;
+    this.refusals = refusals;
+    this.engines = settings.engines();
     this.tokens = tokens;
-    this.reader = reader;
+    this.reader = refusals.reader();
     this.outcomes = outcomes;
   }
 
@@ -62,14 +65,15 @@ final class PlanRequestReader {
    * request is cancelled is not read.
    *
    * @param tokenInHeader whether {@link RequestGuard} has found a valid token
+   * @param dryRun whether it must leave no trace, not even a refusal
    */
-  Uni<PlanRequest> planRequest(byte[] body, boolean tokenInHeader) {
+  Uni<PlanRequest> planRequest(byte[] body, boolean tokenInHeader, boolean dryRun) {
     return Uni.createFrom()
         .completionStage(
-            () -> CompletableFuture.supplyAsync(() -> read(body, tokenInHeader), threads));
+            () -> CompletableFuture.supplyAsync(() -> read(body, tokenInHeader, dryRun), threads));
   }
 
-  private PlanRequest read(byte[] body, boolean tokenInHeader) {
+  private PlanRequest read(byte[] body, boolean tokenInHeader, boolean dryRun) {
     boolean tooLarge = body.length > RequestGuard.BODY_LIMIT_BYTES;
     if (!tokenInHeader && (tooLarge || tokenIn(body).filter(tokens::accept).isEmpty())) {
       throw ApiException.of(ErrorCode.UNAUTHORIZED);
@@ -78,9 +82,29 @@ final class PlanRequestReader {
       throw ApiException.of(ErrorCode.PAYLOAD_TOO_LARGE);
     }
     OptimizeRequest request = RequestReader.parseAnySize(body, OptimizeRequest.class);
+    try {
+      return dryRun ? valid(request).asDryRun() : valid(request);
+    } catch (ApiException refused) {
+      if (!dryRun) {
+        refusals.add(request, refused.violations());
+      }
+      throw refused;
+    } catch (UnknownEngineException unknown) {
+      if (!dryRun) {
+        refusals.add(
+            request,
+            List.of(
+                new Violation("engine", "must be one of " + String.join(", ", unknown.known()))));
+      }
+      throw unknown;
+    }
+  }
+
+  private PlanRequest valid(OptimizeRequest request) {
     PlanRequest valid = request.toPlanRequest(reader.violations(request), sources);
     List<Violation> unfit = loadSettings.violations(valid);
     ApiException.requireNone(unfit);
+    valid.options().engine().ifPresent(engines::named);
     int sent = request.metrics() == null ? 0 : request.metrics().size();
     outcomes.countDroppedSamples(sent - valid.check().samples().samples().size());
     return valid;
