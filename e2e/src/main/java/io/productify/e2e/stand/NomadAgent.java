@@ -94,6 +94,23 @@ public record NomadAgent(Scene scene, HttpClient http, Map<String, String> varia
     });
   }
 
+  /** Runs {@code optimizer prepare-deploy}, fails if it does, and returns what it has printed. */
+  public List<String> prepareDeploy(JobFile job, String... options) {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                scene.parts().optimizer().toString(),
+                "prepare-deploy",
+                job.name(),
+                "--namespace=" + job.namespace()));
+    command.addAll(List.of(options));
+    try (ChildProcess run = scene.start("prepare-deploy", command, variables)) {
+
+      run.awaitSuccess();
+      return run.log().lines();
+    }
+  }
+
   /** Runs the command {@code nomad} in the scene's directory, and fails if it does. */
   public void command(String... arguments) {
     List<String> command =

@@ -10,9 +10,11 @@ import java.util.Optional;
  * @param running its allocations that run, without canaries
  * @param max the highest count that its policy allows
  * @param unplaced whether allocations were missing at the last look too
- * @param rollingOut whether a new version or a drain replaces its allocations
- * @param deployment the active one, and what ends it
- * @param changed whether a rollout or a deployment has begun or ended since the last look
+ * @param rollingOut whether a new version or a drain replaces its allocations, or a deploy is
+ *     prepared
+ * @param deployment the active one, and what ends it; empty for that of a recent order
+ * @param changed whether a rollout or a deployment has begun or ended since the last look, or that
+ *     of a recent order goes on
  */
 public record GroupStatus(
     GroupName name,
@@ -35,7 +37,10 @@ public record GroupStatus(
           "Nomad's scheduler, until it has placed all replicas (see nomad job status)");
     }
     return deployment.or(() ->
-        Optional.of("the policy's max of %d, until it is raised".formatted(max))
-            .filter(any -> refused && desired >= max));
+        Optional.of(
+                desired >= max
+                    ? "the policy's max of %d, until it is raised".formatted(max)
+                    : "the agent, as in a cooldown or a dry run (see its log)")
+            .filter(any -> refused));
   }
 }

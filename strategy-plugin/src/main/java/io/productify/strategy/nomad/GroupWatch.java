@@ -8,6 +8,7 @@ import io.productify.control.Moment;
 import io.productify.strategy.policy.GroupName;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,8 +30,16 @@ final class GroupWatch {
   /** Nomad's default progress_deadline. */
   private static final Duration UNSEEN_ROLLOUT = Duration.ofMinutes(10);
 
+  /** The deployment of an order is an ordinary step of scaling for so long, and blocks nothing. */
+  private static final Duration STEP = Duration.ofMinutes(2);
+
   /** A drain counts for so long after it has moved an allocation. */
   private static final Duration MIGRATION = Duration.ofMinutes(2);
+
+  /** {@code optimizer prepare-deploy} writes this into its scaling event. */
+  private static final String HOLD = "Meta/productify_hold_seconds";
+
+  private static final int LONGEST_HOLD_SECONDS = 7200;
 
   private static final Set<String> ENDED = Set.of("", "successful", "failed", "cancelled");
 
@@ -41,15 +50,25 @@ final class GroupWatch {
   private Optional<Moment> agreed = Optional.empty();
   private Optional<Moment> registered = Optional.empty();
   private Instant drained = Instant.EPOCH;
+  private boolean wasStepping;
 
   /**
    * The scale status.
    *
    * @param jobIndex rises when the job is registered or scaled, and when its deployment succeeds
    * @param orderIndex that of the newest order for any group of the job
+   * @param ordered the time of that order
+   * @param heldUntil the end of the room that {@code prepare-deploy} has made for a rollout
    */
   private record Scale(
-      int desired, int placed, int running, int healthy, long jobIndex, long orderIndex) {
+      int desired,
+      int placed,
+      int running,
+      int healthy,
+      long jobIndex,
+      long orderIndex,
+      Instant ordered,
+      Instant heldUntil) {
 
     boolean isDeploying() {
       return orderIndex > jobIndex || healthy < desired;
@@ -78,24 +97,36 @@ final class GroupWatch {
         Optional.of(deployment.body()).filter(one -> !ENDED.contains(one.text("Status")));
     boolean guessed = hidden && isWithin(UNSEEN_ROLLOUT, registered, now);
     // Each order starts a deployment too, which replaces nothing.
-    boolean rollingOut =
+    boolean newVersion =
         guessed
-            || active.filter(one -> one.number("JobSpecModifyIndex") > scale.orderIndex).isPresent()
+            || active
+                .filter(one -> one.number("JobSpecModifyIndex") > scale.orderIndex)
+                .isPresent();
+    boolean stepping =
+        !newVersion
+            && (hidden ? scale.isDeploying() : active.isPresent())
+            && now.time().isBefore(scale.ordered.plus(STEP));
+    boolean rollingOut =
+        newVersion
+            || now.time().isBefore(scale.heldUntil)
             || Duration.between(drained, now.time()).abs().compareTo(MIGRATION) < 0;
     Optional<String> blocker =
         guessed
             ? Optional.of("the job's deployment, until it is healthy, promoted or failed")
-            : active.map(GroupWatch::words);
+            : active.filter(_ -> !stepping).map(GroupWatch::words);
     boolean unplaced =
         last.filter(before ->
                 scale.placed < Math.min(before.desired, scale.desired)
                     && before.placed < before.desired)
             .isPresent();
     boolean changed =
-        told.filter(
-                before -> before.rollingOut() != rollingOut || !before.deployment().equals(blocker))
-            .isPresent();
+        stepping
+            || wasStepping
+            || told.filter(before ->
+                    before.rollingOut() != rollingOut || !before.deployment().equals(blocker))
+                .isPresent();
     last = Optional.of(scale);
+    wasStepping = stepping;
     agreed = scale.running == agentsCount ? Optional.of(now) : agreed;
     told =
         Optional.of(
@@ -129,20 +160,33 @@ final class GroupWatch {
     if (group == null) {
       throw new Failure("it has no task group " + name.text());
     }
-    long ordered =
+    Optional<Json> ordered =
         groups.values().stream()
             .flatMap(each -> each.list("Events").stream())
             .filter(event -> event.has("Count"))
-            .mapToLong(event -> event.number("CreateIndex"))
-            .max()
-            .orElse(0);
+            .max(Comparator.comparingLong(event -> event.number("CreateIndex")));
     return new Scale(
         count(group, "Desired"),
         count(group, "Placed"),
         count(group, "Running"),
         count(group, "Healthy"),
         job.number("JobModifyIndex"),
-        ordered);
+        ordered.map(event -> event.number("CreateIndex")).orElse(0L),
+        ordered.map(GroupWatch::timeOf).orElse(Instant.EPOCH),
+        heldUntil(group));
+  }
+
+  private static Instant heldUntil(Json group) {
+    return group.list("Events").stream()
+        .filter(event -> event.has(HOLD))
+        .max(Comparator.comparing(GroupWatch::timeOf))
+        .map(event ->
+            timeOf(event).plusSeconds(Math.clamp(event.number(HOLD), 0, LONGEST_HOLD_SECONDS)))
+        .orElse(Instant.EPOCH);
+  }
+
+  private static Instant timeOf(Json event) {
+    return Instant.EPOCH.plusNanos(event.number("Time"));
   }
 
   private int count(Json group, String field) {

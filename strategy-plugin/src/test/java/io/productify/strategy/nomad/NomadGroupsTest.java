@@ -126,6 +126,41 @@ class NomadGroupsTest {
     assertThat(status.changed()).isEqualTo(end != null);
   }
 
+  private void event(String fields) {
+    answers.computeIfPresent(
+        SCALE,
+        (_, body) ->
+            body.replace(
+                "{Count: 8,", "{Time: %d000000000, %s,".formatted(now.getEpochSecond(), fields)));
+  }
+
+  @Test
+  void theDeploymentOfAnOrderBlocksOnlyAfterTwoMinutes() {
+    answers.put(DEPLOYMENT, "{ID: '1a2b3c4d-5e6f', Status: running, JobSpecModifyIndex: 9}");
+    event("Count: 8");
+
+    GroupStatus step = status();
+    assertThat(step.blockedBy(false)).isEmpty();
+    assertThat(step.changed()).as("no order counts as refused").isTrue();
+    assertThat(after(110).orElseThrow().blockedBy(false).orElseThrow()).contains("deployment");
+  }
+
+  @Test
+  void aPreparedDeployRollsOutForItsHoldAndBlocksNothing() {
+    event("Meta: {productify_hold_seconds: 300}");
+
+    assertThat(status().blockedBy(false)).isEmpty();
+    assertThat(Stream.of(280, 10).map(seconds -> after(seconds).orElseThrow().rollingOut()))
+        .containsExactly(true, false);
+  }
+
+  @Test
+  void anOrderThatNomadHasNotSeenIsLaidToTheAgent() {
+    scale(7, 7, 30, 31);
+
+    assertThat(status().blockedBy(true).orElseThrow()).contains("the agent", "cooldown");
+  }
+
   @Test
   void withoutReadJobANewVersionRollsOutUntilTheJobChangesAgain() {
     scale(8, 8, 30, 10);

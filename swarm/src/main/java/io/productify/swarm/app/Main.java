@@ -1,12 +1,16 @@
 package io.productify.swarm.app;
 
+import static io.productify.client.Program.within;
+
 import io.productify.client.Failure;
 import io.productify.client.Json;
 import io.productify.client.Log;
 import io.productify.client.Program;
+import io.productify.client.Seconds;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Service;
+import io.productify.swarm.drain.DeployRoom;
 import io.productify.swarm.drain.Move;
 import io.productify.swarm.drain.Mover;
 import io.productify.swarm.watch.Row;
@@ -110,6 +114,36 @@ public final class Main {
       }
       LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
     }
+  }
+
+  @Command(
+      name = "prepare-deploy",
+      description =
+          "Add the replicas that a rolling update takes out, wait for them, and print the count.")
+  void prepareDeploy(
+      @Mixin Settings settings,
+      @Parameters(paramLabel = "SERVICE", description = "Its name or id.") String name,
+      @Option(
+              names = "--hold",
+              converter = Seconds.class,
+              paramLabel = "TIME",
+              defaultValue = "10m",
+              description = "Time for the added replicas to start and the deploy to begin (10m).")
+          int holdSeconds) {
+    Duration hold = Duration.ofSeconds(within("--hold", holdSeconds, 1, 7200));
+    WatchLoop.Setup setup = settings.setup(INTERVAL, log);
+    Service service = setup.docker().cluster().requireService(name);
+    DeployRoom room = DeployRoom.of(service, setup.time().now());
+    if (room.missing() > 0) {
+      log.warn(
+          name,
+          "max_replicas leaves no room for %d more: raise it, or deploy at a lower load"
+              .formatted(room.missing()));
+    }
+    if (!settings.dryRun) {
+      room.make(service, hold, setup.docker(), setup.time());
+    }
+    System.out.println(room.count());
   }
 
   @Command(description = "Empty a node. The replacements run before a replica stops.")

@@ -154,6 +154,11 @@ public record Service(
     return !spec.list("TaskTemplate/Placement/Preferences").isEmpty();
   }
 
+  public Service withLabel(String name, String value) {
+    return new Service(
+        id, version, spec.with("Labels/" + name, value), previous, updateState, updatedAt);
+  }
+
   /** Returns the service without some labels. */
   public Service withoutLabels(Collection<String> names) {
     Map<String, String> labels = spec.texts("Labels");

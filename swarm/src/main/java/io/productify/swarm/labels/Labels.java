@@ -19,6 +19,9 @@ import java.util.regex.Pattern;
  */
 public final class Labels {
 
+  /** The label that {@code prepare-deploy} writes. */
+  public static final String DEPLOY_ROOM = "deploy_room";
+
   private static final String PREFIX = "swarmctl.";
   private static final Set<String> OWN =
       Set.of(
@@ -31,6 +34,7 @@ public final class Labels {
           "load_matchers",
           "query",
           "movable",
+          DEPLOY_ROOM,
           "scale_up_tolerance_percent",
           "scale_down_tolerance_percent",
           "scale_up_stabilization",

@@ -10,6 +10,7 @@ import io.productify.swarm.Time;
 import io.productify.swarm.docker.Cluster;
 import io.productify.swarm.docker.Docker;
 import io.productify.swarm.docker.Service;
+import io.productify.swarm.drain.DeployRoom;
 import io.productify.swarm.drain.Move;
 import io.productify.swarm.execute.Scaler;
 import io.productify.swarm.execute.ServiceFollower;
@@ -226,6 +227,12 @@ public final class WatchLoop {
     }
     Result result = one.follower.follow(service, workload, decision.plan(), now);
     result.stabilized().ifPresent(held -> recordHold(question, held.remark()));
+    if (result.count() < service.replicas() && DeployRoom.isHeld(service, now)) {
+      String why =
+          "prepare-deploy keeps %d replicas for a rolling update".formatted(service.replicas());
+      recordHold(question, why);
+      return new Scaler.Order(service.replicas(), why, Optional.of(decision));
+    }
     if (result.count() < service.replicas() && Move.concerns(service, question.cluster())) {
       throw new Failure("an unfinished drain or rebalance lets the count only rise");
     }

@@ -7,6 +7,7 @@ import io.productify.client.Json;
 import io.productify.swarm.Made;
 import io.productify.swarm.ScriptedOptimizer;
 import io.productify.swarm.SimulatedSwarm;
+import io.productify.swarm.drain.DeployRoom;
 import io.productify.swarm.drain.Move;
 import io.productify.swarm.drain.Mover;
 import io.productify.swarm.metrics.Signals;
@@ -86,6 +87,19 @@ class WatchLoopTest {
 
     loop.examine(any -> true);
     assertThat(loop.rows()).extracting(Row::why).singleElement().asString().contains("500");
+  }
+
+  @Test
+  void theRoomForADeployStaysForItsHoldAndTheCountMayRise() {
+    assertThat(cycle(10)).isEqualTo(10);
+    DeployRoom.of(swarm.service(), swarm.now())
+        .make(swarm.service(), Duration.ofMinutes(10), swarm, swarm);
+
+    assertThat(cycle(10)).isEqualTo(11);
+    assertThat(lastRequest().toString()).doesNotContain("deploy_room");
+    assertThat(cycle(12)).isEqualTo(12);
+    swarm.sleep(Duration.ofMinutes(10));
+    assertThat(cycle(10)).isEqualTo(10);
   }
 
   @Test

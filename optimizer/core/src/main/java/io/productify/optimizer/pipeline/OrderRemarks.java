@@ -17,9 +17,18 @@ record OrderRemarks(PlanRequest request, int count) {
         .filter(any -> refused || count < running || count > running + request.counts().pending())
         .map("blocked by "::concat)
         .or(() ->
-            Optional.of(
-                    "no replica starts for this scale-up, as during a deployment or in a full cluster")
+            Optional.of("no replica starts for this scale-up, as " + usualCauses())
                 .filter(any -> refused));
+  }
+
+  private String usualCauses() {
+    return isOnKubernetes()
+        ? "during a deployment or in a full cluster"
+        : "in a cooldown, a deployment or a full cluster";
+  }
+
+  private boolean isOnKubernetes() {
+    return Orchestrator.ofSource(request.check().source()) == Orchestrator.KUBERNETES;
   }
 
   /** Returns the last parts of a reason. */
@@ -28,15 +37,14 @@ record OrderRemarks(PlanRequest request, int count) {
     String fate = request.reported().orderRefused() ? "requested and not running" : "starting";
     return (pending == 0 ? "" : "; %d %s %s".formatted(pending, pending == 1 ? "is" : "are", fate))
         + refusal().map("; "::concat).orElse("")
-        + (waitsForARollout()
-            ? "; a rollout blocks scaling, so spare_replicas must keep room for it"
-            : "");
+        + (waitsForARollout() ? "; a rollout blocks scaling, so run prepare-deploy before it" : "");
   }
 
   private boolean waitsForARollout() {
     PlanRequest.Reported reported = request.reported();
-    return Orchestrator.ofSource(request.check().source()) != Orchestrator.KUBERNETES
-        && (reported.rollingOut() || reported.blockedBy().isPresent())
+    return !isOnKubernetes()
+        && reported.rollingOut()
+        && reported.blockedBy().isPresent()
         && count > request.counts().current() + request.counts().pending();
   }
 }

@@ -63,7 +63,7 @@ class ReportedOrdersTest {
           """
           0 | true  | deployment 1a2b3c4d, until it is promoted or failed | Scaling 2 → 4: blocked by deployment 1a2b3c4d, until it is promoted or failed
           0 | false | deployment 1a2b3c4d, until its replicas are healthy | blocked by deployment 1a2b3c4d, until its replicas are healthy
-          9 | true  |                                                     | no replica starts for this scale-up, as during a deployment or in a full cluster
+          9 | true  |                                                     | no replica starts for this scale-up, as in a cooldown, a deployment or a full cluster
           """)
   void anOrderWithoutEffectIsSaidAndNoReplicaIsCalledStarting(
       int pending, boolean refused, @Nullable String blocker, String said) {

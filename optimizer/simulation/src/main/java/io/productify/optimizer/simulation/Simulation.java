@@ -72,6 +72,10 @@ public final class Simulation {
     return timeline;
   }
 
+  Cluster cluster() {
+    return cluster;
+  }
+
   /** Tells whether the orchestrator has refused an order in the last step. */
   public boolean hasRefusedAnOrder() {
     return cluster.hasRefusedAnOrderAt(now - stepSeconds);

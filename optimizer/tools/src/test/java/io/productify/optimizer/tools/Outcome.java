@@ -3,6 +3,7 @@ package io.productify.optimizer.tools;
 import io.productify.optimizer.tools.backtest.Backtest;
 import io.productify.optimizer.tools.decisions.Decisions;
 import io.productify.optimizer.tools.decisions.RecordDecisions;
+import io.productify.optimizer.tools.deploy.PrepareDeploy;
 import io.productify.optimizer.tools.doctor.Doctor;
 import io.productify.optimizer.tools.exporter.DemoExporter;
 import io.productify.optimizer.tools.report.Calibrate;
@@ -37,6 +38,7 @@ public record Outcome(int code, String out, String err) {
     return new CommandLine(CommandSpec.create().name("optimizer"))
         .addSubcommand(new Report(clock))
         .addSubcommand(new Doctor(clock))
+        .addSubcommand(new PrepareDeploy(clock))
         .addSubcommand(new DemoExporter())
         .addSubcommand(new SelectOrder())
         .addSubcommand(new Backtest(EngineWiring::freshForBacktest, clock))

@@ -51,6 +51,12 @@ final class NomadClient implements AutoCloseable {
 
   /** Sends a request that changes nothing. A POST has an empty object. */
   <T> Future<T> send(HttpMethod method, String path, Function<HttpResponse<Buffer>, T> reader) {
+    return send(method, path, "{}", reader);
+  }
+
+  /** Sends a request, whose JSON counts only for a POST. */
+  <T> Future<T> send(
+      HttpMethod method, String path, String json, Function<HttpResponse<Buffer>, T> reader) {
     if (access.isSocket()) {
       return Future.failedFuture(
           new RefusedException(
@@ -63,7 +69,7 @@ final class NomadClient implements AutoCloseable {
     return BoundedBody.read(
         body ->
             method.equals(HttpMethod.POST)
-                ? request.as(body).sendBuffer(Buffer.buffer("{}"))
+                ? request.as(body).sendBuffer(Buffer.buffer(json))
                 : request.as(body).send(),
         patience,
         SystemScheduler.DEFAULT,

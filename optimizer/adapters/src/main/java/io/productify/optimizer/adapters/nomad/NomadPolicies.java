@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.productify.timeout.FixedTimeout;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -32,6 +33,8 @@ public final class NomadPolicies implements AutoCloseable {
 
   /** Each failure may take a whole timeout, so the rest of a namespace is then left out. */
   private static final int MOST_FAILURES_IN_A_ROW = 3;
+
+  private static final int NOT_FOUND = 404;
 
   private final Vertx vertx;
   private final NomadClient client;
@@ -153,7 +156,26 @@ public final class NomadPolicies implements AutoCloseable {
     return blocks;
   }
 
-  private JsonNode read(String path, String namespace, String capability) {
+  /** Tells whether Nomad has something at a path. */
+  boolean has(String path, String namespace, String capability) {
+    return ask(
+        HttpMethod.GET,
+        path,
+        namespace,
+        answer ->
+            answer.statusCode() != NOT_FOUND && !NomadClient.body(answer, capability).isEmpty());
+  }
+
+  void post(String path, String namespace, String capability, JsonNode body) {
+    joined(
+        client.send(
+            HttpMethod.POST,
+            within(path, namespace),
+            body.toString(),
+            answer -> NomadClient.body(answer, capability)));
+  }
+
+  JsonNode read(String path, String namespace, String capability) {
     String body =
         ask(HttpMethod.GET, path, namespace, answer -> NomadClient.body(answer, capability));
     try {
@@ -165,19 +187,23 @@ public final class NomadPolicies implements AutoCloseable {
 
   private <T> T ask(
       HttpMethod method, String path, String namespace, Function<HttpResponse<Buffer>, T> reader) {
+    return joined(client.send(method, within(path, namespace), reader));
+  }
+
+  private String within(String path, String namespace) {
+    return path + "?namespace=" + escaped(namespace) + region;
+  }
+
+  private static <T> T joined(Future<T> answer) {
     try {
-      return client
-          .send(method, path + "?namespace=" + escaped(namespace) + region, reader)
-          .toCompletionStage()
-          .toCompletableFuture()
-          .join();
+      return answer.toCompletionStage().toCompletableFuture().join();
     } catch (CompletionException e) {
       throw new IllegalArgumentException(
           NomadClient.explain(Objects.requireNonNullElse(e.getCause(), e)), e);
     }
   }
 
-  private static String escaped(String name) {
+  static String escaped(String name) {
     return URLEncoder.encode(name, StandardCharsets.UTF_8);
   }
 

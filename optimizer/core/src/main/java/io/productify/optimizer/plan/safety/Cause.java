@@ -179,7 +179,7 @@ public enum Cause {
       "%s",
       "Check the orchestrator",
       "The orchestrator [does not carry out the scale-up](../how-to/runbook.md#productifyscaleuprefused).",
-      "no replica starts for this scale-up, as during a deployment or in a full cluster"),
+      "no replica starts for this scale-up, as in a cooldown, a deployment or a full cluster"),
   VANISHED_LOAD(
       "%s",
       "Check that traffic reaches the service",

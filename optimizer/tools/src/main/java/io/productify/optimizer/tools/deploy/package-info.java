@@ -1,0 +1,5 @@
+/** The command {@code prepare-deploy}. */
+@NullMarked
+package io.productify.optimizer.tools.deploy;
+
+import org.jspecify.annotations.NullMarked;
