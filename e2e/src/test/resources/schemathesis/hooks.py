@@ -30,6 +30,17 @@ def name_the_application(check: dict) -> None:
         check["metric_app_name"] = "shop"
 
 
+def fit_to_its_command(body: dict) -> None:
+    if body.get("app") is None:
+        body["app"] = "shop"
+    if body.get("all") is True:
+        body["all"] = False
+    if isinstance(body.get("until"), str):
+        del body["until"]
+    if body.get("command") != "pause" and body.get("direction") in ("down", "up", "both"):
+        del body["direction"]
+
+
 @schemathesis.hook
 def before_call(context, case, kwargs):
     if case.path == "/decisions" and case.query:
@@ -38,6 +49,8 @@ def before_call(context, case, kwargs):
         put_in_order(case.body, "min_replicas", "max_replicas", lambda count: count + 0)
     if case.path in ("/optimize", "/events") and isinstance(case.body, dict) and isinstance(case.body.get("check"), dict):
         name_the_application(case.body["check"])
+    if case.path == "/commands" and isinstance(case.body, dict):
+        fit_to_its_command(case.body)
     overrides = case.body.get("overrides") if isinstance(case.body, dict) else None
     if isinstance(overrides, dict):
         # The document has the types of JSON; the service also reads a number or a flag in a string.

@@ -8,6 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -90,6 +91,31 @@ public final class OptimizerService {
   /** Reads a path of its API. */
   public JsonNode ask(String path) {
     return Http.json(address() + path, token);
+  }
+
+  /** The exit code of a command, and all that it has printed. */
+  public record Ended(int code, String text) {}
+
+  /** Runs a command of the optimizer, such as {@code pause}, against this service. */
+  public Ended command(String... arguments) {
+    List<String> line = new ArrayList<>(List.of(scene.parts().optimizer().toString()));
+    line.addAll(List.of(arguments));
+    line.add("--url=" + address());
+    ChildProcess command =
+        scene.start(
+            "command",
+            line,
+            Map.of("OPTIMIZER_TOKEN", token, "JAVA_HOME", System.getProperty("java.home")));
+    return new Ended(command.awaitExit().orElseThrow(), String.join("\n", command.log().lines()));
+  }
+
+  /** Runs a command that must succeed, and returns what it has printed. */
+  public String order(String... arguments) {
+    Ended ended = command(arguments);
+    if (ended.code() != 0) {
+      throw new IllegalStateException(List.of(arguments) + " failed: " + ended.text());
+    }
+    return ended.text();
   }
 
   /** Tells whether it has the thread that fits models in the background. */

@@ -3,6 +3,7 @@ package io.productify.optimizer;
 import io.productify.optimizer.demo.Demo;
 import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.backtest.Backtest;
+import io.productify.optimizer.tools.commands.Commands;
 import io.productify.optimizer.tools.decisions.Decisions;
 import io.productify.optimizer.tools.decisions.RecordDecisions;
 import io.productify.optimizer.tools.doctor.Doctor;
@@ -46,6 +47,11 @@ public final class Main {
         .addSubcommand(new Doctor(Clock.systemUTC()))
         .addSubcommand(new Demo())
         .addSubcommand(new Serve())
+        .addSubcommand(new Commands.Pause())
+        .addSubcommand(new Commands.Resume())
+        .addSubcommand(new Commands.Observe())
+        .addSubcommand(new Commands.Forget())
+        .addSubcommand(new Commands.InForce())
         .addSubcommand(Decisions.commandLine(Clock.systemUTC()))
         .addSubcommand(new RecordDecisions(Clock.systemUTC()))
         .addSubcommand(new Backtest(EngineWiring::freshForBacktest, Clock.systemUTC()))

@@ -132,11 +132,14 @@ public record Decision(
   static Decision holding(PlanningContext context, IntFunction<String> reason) {
     PlanRequest request = context.request();
     boolean demandPresent = request.check().demandPresent();
+    boolean paused = context.parameters().pause().stopsScaleUps(context.now());
     int held =
-        FallbackPolicy.count(request.counts().current(), demandPresent, request.counts().limits());
+        FallbackPolicy.count(
+            request.counts().current(), demandPresent && !paused, request.counts().limits());
     Horizon horizon = context.horizon();
     int[] desired = new int[horizon.answerSteps()];
     Arrays.fill(desired, held);
+    SafePlan unplanned = SafePlan.unplanned(desired, List.of(), List.of());
     return new Decision(
         request,
         context.stamp(),
@@ -147,7 +150,10 @@ public record Decision(
         new ServedSteps(horizon.firstStep(), horizon.answerSteps(), demandPresent),
         Optional.empty(),
         Optional.empty(),
-        SafePlan.unplanned(desired, List.of(), List.of()),
+        // These floors replace those that the caller has kept from before the pause.
+        paused
+            ? unplanned.with(new Floors(context.now(), horizon.stepSeconds(), List.of(0), true))
+            : unplanned,
         reason.apply(held),
         context.timer().millis());
   }

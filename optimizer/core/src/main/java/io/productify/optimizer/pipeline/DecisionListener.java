@@ -23,6 +23,9 @@ public interface DecisionListener {
    */
   default void shadowed(ShadowPlan shadow) {}
 
+  /** Receives an application that an operator has told the optimizer to forget. */
+  default void forgotten(String group, String app) {}
+
   /** Receives an engine that broke, served or shadow: a bug, for the log. */
   default void engineFailed(EngineFault fault) {}
 
@@ -46,6 +49,11 @@ public interface DecisionListener {
       @Override
       public void shadowed(ShadowPlan shadow) {
         all.forEach(listener -> listener.shadowed(shadow));
+      }
+
+      @Override
+      public void forgotten(String group, String app) {
+        all.forEach(listener -> listener.forgotten(group, app));
       }
 
       @Override

@@ -1,6 +1,7 @@
 package io.productify.optimizer.pipeline;
 
 import io.productify.optimizer.load.NotReadYetException;
+import io.productify.optimizer.plan.request.Commands;
 import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.LateException;
 import io.productify.optimizer.plan.request.OverloadedException;
@@ -9,6 +10,7 @@ import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.StageTimer;
 import io.productify.optimizer.time.Scheduler;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -29,6 +31,7 @@ public final class PlanningDispatcher {
   private final Clocks clocks;
   private final Executor late;
   private Recorder recorder = Recorder.NONE;
+  private Supplier<Commands> commands = () -> Commands.NONE;
   private final ConcurrentHashMap<PlanRequest, CompletableFuture<Decision>> underWay =
       new ConcurrentHashMap<>();
   private final AtomicInteger admitted = new AtomicInteger();
@@ -77,9 +80,19 @@ public final class PlanningDispatcher {
 
   /** Returns a new dispatcher whose requests pass a recorder. */
   public PlanningDispatcher through(Recorder inputs) {
-    PlanningDispatcher recording = new PlanningDispatcher(pipeline, bounds, clocks, late);
-    recording.recorder = inputs;
-    return recording;
+    return with(inputs, commands);
+  }
+
+  /** Returns a new dispatcher that applies the commands of operators to each request. */
+  public PlanningDispatcher obeying(Supplier<Commands> inForce) {
+    return with(recorder, inForce);
+  }
+
+  private PlanningDispatcher with(Recorder inputs, Supplier<Commands> inForce) {
+    PlanningDispatcher other = new PlanningDispatcher(pipeline, bounds, clocks, late);
+    other.recorder = inputs;
+    other.commands = inForce;
+    return other;
   }
 
   /** Answers a request that arrives now. */
@@ -116,7 +129,9 @@ public final class PlanningDispatcher {
   private CompletableFuture<Decision> begin(PlanRequest request, long arrivedNanos) {
     StageTimer timer =
         new StageTimer(clocks.scheduler()::nanoTime, arrivedNanos, bounds.timeLimitMillis());
-    PlanningContext context = pipeline.settings().context(request, clocks.stamps().get(), timer);
+    DecisionStamp stamp = clocks.stamps().get();
+    PlanRequest commanded = commands.get().applyTo(request, stamp.now());
+    PlanningContext context = pipeline.settings().context(commanded, stamp, timer);
     admit(context);
     CompletableFuture<Decision> planned =
         CompletableFuture.completedFuture(context)
@@ -130,7 +145,28 @@ public final class PlanningDispatcher {
             failure instanceof TimeoutException && !context.timer().claimAnswer()
                 ? planned.exceptionallyCompose(own -> lateOrFailedAsync(context, own))
                 : lateOrFailedAsync(context, failure))
+        .exceptionallyCompose(failure ->
+            commanded.equals(request)
+                ? CompletableFuture.failedFuture(failure)
+                : heldOrFailed(context, failure))
         .thenCompose(pipeline.committer()::flush);
+  }
+
+  /**
+   * An error would not tell the caller of a command, so it would go on raising the count to the
+   * floors that it has kept. The failure is in the log already.
+   */
+  private static CompletableFuture<Decision> heldOrFailed(
+      PlanningContext context, Throwable failure) {
+    boolean observed = context.request().reported().observed();
+    if (context.request().options().dryRun()
+        || !(observed || context.parameters().pause().stopsScaleUps(context.now()))) {
+      return CompletableFuture.failedFuture(failure);
+    }
+    String cause =
+        Failure.of(Objects.requireNonNullElse(failure.getCause(), failure)).explanation();
+    Decision held = Decision.holding(context, count -> "%s, holding %d".formatted(cause, count));
+    return CompletableFuture.completedFuture(observed ? held.observed() : held);
   }
 
   private void admit(PlanningContext context) {

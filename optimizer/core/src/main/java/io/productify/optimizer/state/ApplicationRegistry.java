@@ -228,6 +228,13 @@ public final class ApplicationRegistry {
     entry.reactive = entry.reactive.restored(memory);
   }
 
+  /** Drops the state of an application's tasks without saving it. */
+  public synchronized void forget(String group, String app) {
+    List.copyOf(entries.keySet()).stream()
+        .filter(target -> target.group().equals(group) && target.app().equals(app))
+        .forEach(entries::remove);
+  }
+
   /** Returns the state that the last request has left. */
   public ApplicationState current(ScalingTarget target) {
     return read(target, UnaryOperator.identity(), true);

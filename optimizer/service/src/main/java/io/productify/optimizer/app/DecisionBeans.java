@@ -55,7 +55,7 @@ record DecisionBeans(OptimizerConfig config) {
   private static final Logger LOG = Logger.getLogger(DecisionBeans.class);
 
   private static final int FIRST = 1;
-  private static final int LAST = 1_000_000;
+  static final int LAST = 1_000_000;
 
   /** Longest delay of a stop by rows that are not written yet. */
   private static final Duration FLUSH = FixedTimeout.ofSeconds(5);

@@ -8,6 +8,7 @@ import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.adapters.recorded.RecordedMetricsSource;
 import io.productify.optimizer.adapters.time.FileClock;
 import io.productify.optimizer.adapters.time.SystemScheduler;
+import io.productify.optimizer.api.commands.CommandBook;
 import io.productify.optimizer.api.console.Evidence;
 import io.productify.optimizer.api.guard.RequestGuard;
 import io.productify.optimizer.api.plan.Planner;
@@ -85,7 +86,7 @@ class PlanningBeans {
   @Produces
   @Singleton
   RequestGuard.Tokens tokens() {
-    return new RequestGuard.Tokens(Secrets.tokens(config));
+    return new RequestGuard.Tokens(Secrets.tokens(config), Secrets.readTokens(config));
   }
 
   @Produces
@@ -151,6 +152,7 @@ class PlanningBeans {
       Supplier<DecisionStamp> stamps,
       Scheduler scheduler,
       Recorder recorder,
+      CommandBook commands,
       MeterRegistry meters) {
     PlanningDispatcher dispatcher =
         new PlanningDispatcher(
@@ -158,7 +160,8 @@ class PlanningBeans {
                 wiring.bounds(),
                 new PlanningDispatcher.Clocks(stamps, scheduler),
                 threads.late())
-            .through(recorder);
+            .through(recorder)
+            .obeying(commands::inForce);
     Gauge.builder("pfy_optimizer_requests_under_way", dispatcher, PlanningDispatcher::underWay)
         .description("different planning requests that are not answered yet")
         .register(meters);

@@ -171,6 +171,14 @@ public final class DecisionMetrics implements DecisionListener {
     ifShown(shadow.target(), own -> own.showShadow(shadow.engine(), desired));
   }
 
+  @Override
+  public void forgotten(String group, String app) {
+    synchronized (applications) {
+      Optional.ofNullable(applications.remove(List.of(group, app)))
+          .ifPresent(ApplicationMeters::remove);
+    }
+  }
+
   /** Changes the meters of an application, unless it has none or has lost them. */
   private void ifShown(ScalingTarget target, Consumer<ApplicationMeters> change) {
     synchronized (applications) {

@@ -73,6 +73,13 @@ public final class Secrets {
     return tokens(new Source(TOKEN, config.token(), config.tokenFile()), config.tokenPrevious());
   }
 
+  /** Returns the tokens that may only read. */
+  public static Supplier<List<String>> readTokens(OptimizerConfig config) {
+    return tokens(
+        new Source("optimizer.read-token", config.readToken(), config.readTokenFile()),
+        Optional.empty());
+  }
+
   /** Returns the token for requests to a service with the same configuration. */
   public static Optional<String> token(Config config) {
     Source source =

@@ -21,6 +21,11 @@ final class FullVolume {
 
   /** Returns the newest facts of each kind; empty if they cannot be read in this way either. */
   static Optional<List<LastKnownTable.Known>> facts(Database database, int limit) {
+    return read(database, memory -> LastKnownTable.read(memory, limit));
+  }
+
+  /** Runs a query on a copy of {@code last_known}. */
+  static <T> Optional<T> read(Database database, Store.Work<T> query) {
     if (!database.isSqlite() || !Files.exists(database.file())) {
       return Optional.empty();
     }
@@ -36,7 +41,7 @@ final class FullVolume {
       statement.execute("insert into last_known select * from old.last_known");
       statement.execute("detach old");
       Schema.bringUpToDate(memory, true);
-      return Optional.of(LastKnownTable.read(memory, limit));
+      return Optional.of(query.in(memory));
     } catch (SQLException e) {
       // The caller reports the error that has led here.
       return Optional.empty();

@@ -137,6 +137,10 @@ final class LastKnownTable {
     };
   }
 
+  static boolean isAbout(StateRecord fact, String group, String app) {
+    return key(fact).subList(1, 3).equals(List.of(group, app));
+  }
+
   private static List<String> key(StateRecord fact) {
     return switch (fact) {
       case StateRecord.ReplicaSize size -> List.of(SIZE, size.group(), size.owner(), size.task());
@@ -164,13 +168,16 @@ final class LastKnownTable {
     Statements.update(connection, RENEW, yesterday, yesterday - day, yesterday, yesterday);
     return Statements.update(
         connection,
-        "delete from last_known where at_millis < ? and app not in (select app from last_known where app <> '' and at_millis >= ?)",
+        "delete from last_known where kind <> ? and at_millis < ? and app not in (select app from last_known where app <> '' and at_millis >= ?)",
+        SqlCommands.KIND,
         before,
         before);
   }
 
   static boolean isEmpty(Connection connection) throws SQLException {
-    return Statements.number(connection, "select 1 from last_known limit 1") == 0;
+    return Statements.number(
+            connection, "select 1 from last_known where kind <> ? limit 1", SqlCommands.KIND)
+        == 0;
   }
 
   /** Returns the facts of a target that other instances wrote. */

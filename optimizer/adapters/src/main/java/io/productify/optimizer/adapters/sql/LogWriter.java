@@ -176,6 +176,10 @@ public final class LogWriter implements LogQueue, AutoCloseable {
     }
   }
 
+  void dropFacts(String group, String app) {
+    facts.drop(group, app);
+  }
+
   /** Completes when the change with this key is written. */
   CompletableFuture<Void> written(Object key) {
     return facts.written(key);

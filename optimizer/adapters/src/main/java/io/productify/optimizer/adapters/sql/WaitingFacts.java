@@ -66,6 +66,14 @@ final class WaitingFacts {
     return due;
   }
 
+  /** Removes the facts of an application. */
+  void drop(String group, String app) {
+    done(
+        due(true).stream()
+            .filter(waiting -> LastKnownTable.isAbout(waiting.known().fact(), group, app))
+            .toList());
+  }
+
   /** Removes facts that were written. */
   void done(List<Waiting> written) {
     for (Waiting waiting : written) {

@@ -62,7 +62,7 @@ public record Pause(Instant downUntil, Instant upUntil) {
         : Optional.empty();
   }
 
-  private static String until(Instant end) {
+  static String until(Instant end) {
     if (end.equals(UNREADABLE_END)) {
       return ", and its end is mistyped: write 2026-01-05T08:00:00Z";
     }

@@ -150,6 +150,13 @@ public record PlanRequest(
         target, check, new Counts(counts.current, counts.pending, limits), options, reported);
   }
 
+  PlanRequest withOverrides(Map<Parameter, Object> overrides) {
+    Options other =
+        new Options(
+            options.cacheSeconds, options.engine, overrides, options.policy, options.dryRun);
+    return new PlanRequest(target, check, counts, other, reported);
+  }
+
   /** Returns the same request as a dry run. */
   public PlanRequest asDryRun() {
     Options dry =

@@ -1,6 +1,7 @@
 package io.productify.optimizer.view.decisions;
 
 import io.productify.optimizer.pipeline.DecisionSummary;
+import java.util.List;
 import java.util.Optional;
 
 /** Port: reads the decision log. Every method may take as long as a database does. */
@@ -16,6 +17,11 @@ public interface DecisionLog {
 
         @Override
         public Optional<DecisionSummary> decision(String id) {
+          throw off();
+        }
+
+        @Override
+        public List<DecisionSummary> newestOfEach() {
           throw off();
         }
       };
@@ -38,4 +44,11 @@ public interface DecisionLog {
    * @throws LogUnavailableException if the log cannot be read
    */
   Optional<DecisionSummary> decision(String id);
+
+  /**
+   * Returns the newest row of each application.
+   *
+   * @throws LogUnavailableException if the log cannot be read
+   */
+  List<DecisionSummary> newestOfEach();
 }

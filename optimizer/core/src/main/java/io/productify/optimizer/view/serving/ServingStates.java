@@ -9,6 +9,7 @@ import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ErrorCode;
 import io.productify.optimizer.pipeline.ShadowPlan;
 import io.productify.optimizer.state.ApplicationRegistry;
+import io.productify.optimizer.view.ApplicationName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -158,6 +159,13 @@ public final class ServingStates implements DecisionListener {
     application(failure.target()).failed(failure);
   }
 
+  @Override
+  public void forgotten(String group, String app) {
+    synchronized (applications) {
+      applications.remove(new Key(group, app));
+    }
+  }
+
   /** A shadow plan does not bring back an application that was dropped. */
   @Override
   public void shadowed(ShadowPlan shadow) {
@@ -181,7 +189,8 @@ public final class ServingStates implements DecisionListener {
   }
 
   /**
-   * Returns the state of the application with a key, else of the only one with such a name.
+   * Returns the state of the application with a key, else of the only one that {@link
+   * ApplicationName} finds.
    *
    * @param inPath its group; {@code -} stands for the empty one
    */
@@ -190,10 +199,8 @@ public final class ServingStates implements DecisionListener {
     return state(group, keyOrName)
         .or(() -> {
           List<ServingState> named =
-              states().stream()
-                  .filter(state -> state.target().group().equals(group))
-                  .filter(state -> state.target().name().equals(keyOrName))
-                  .toList();
+              new ApplicationName(Optional.of(group), keyOrName)
+                  .among(states(), ServingState::target);
           return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
         });
   }

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.introspect.BeanPropertyDefinition;
+import io.productify.optimizer.adapters.json.CommandsResponse;
 import io.productify.optimizer.adapters.json.DecisionsResponse;
+import io.productify.optimizer.api.commands.CommandRequest;
 import io.productify.optimizer.api.console.ApplicationBody;
 import io.productify.optimizer.api.console.ApplicationsResponse;
 import io.productify.optimizer.api.console.WeekBody;
@@ -65,7 +67,8 @@ public final class ApiDocument implements OASFilter {
           LoadMatchResource.WorkloadRequest.class,
           PodLoadsResource.PodLoadsRequest.class,
           OutcomeResource.OutcomeReport.class,
-          EventsResource.EventReport.class);
+          EventsResource.EventReport.class,
+          CommandRequest.class);
 
   private static final List<Class<?>> RESPONSES =
       List.of(
@@ -80,7 +83,8 @@ public final class ApiDocument implements OASFilter {
           ApplicationsResponse.class,
           ApplicationBody.class,
           WeekBody.class,
-          DecisionsResponse.class);
+          DecisionsResponse.class,
+          CommandsResponse.class);
 
   @Override
   public void filterOpenAPI(OpenAPI document) {

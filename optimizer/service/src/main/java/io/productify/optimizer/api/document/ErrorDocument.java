@@ -50,7 +50,7 @@ final class ErrorDocument {
             "message",
             schema(
                 SchemaType.STRING,
-                "malformed_json, missing_histogram, metrics_unavailable, invalid_capacity: cause and remedy."))
+                "malformed_json, forbidden, missing_histogram, metrics_unavailable, invalid_capacity, and not_found for a name: cause and remedy."))
         .addProperty(
             "violations",
             schema(SchemaType.ARRAY, "validation_failed: every wrong field.").items(violation))
@@ -85,6 +85,7 @@ final class ErrorDocument {
     if (body != null) {
       body.setRequired(Objects.requireNonNullElse(body.getRequired(), true));
       add(responses, "400", "The body is not valid JSON of this schema.");
+      add(responses, "403", "The token can only read.");
       add(responses, "413", "The body is too large.");
       add(responses, "415", "The body is not application/json.");
       add(responses, "503", "There are too many requests.");

@@ -34,10 +34,19 @@ public final class ApiException extends RuntimeException {
 
   public static ApiException of(ErrorCode code) {
     Map<String, Object> details =
-        code == ErrorCode.PAYLOAD_TOO_LARGE
-            ? Map.of("limit_bytes", RequestGuard.BODY_LIMIT_BYTES)
-            : Map.of();
+        switch (code) {
+          case PAYLOAD_TOO_LARGE -> Map.of("limit_bytes", RequestGuard.BODY_LIMIT_BYTES);
+          case FORBIDDEN ->
+              Map.of("message", "this token can only read: use that of optimizer.token");
+          default -> Map.of();
+        };
     return new ApiException(code, code.label(), details);
+  }
+
+  /** Returns the error for a name that finds nothing, or too much. */
+  public static ApiException notFound(String message) {
+    return new ApiException(
+        ErrorCode.NOT_FOUND, ErrorCode.NOT_FOUND.label(), Map.of("message", message));
   }
 
   public static ApiException malformedJson(String message) {

@@ -54,6 +54,9 @@ record ErrorMappers(Outcomes outcomes) {
   }
 
   private static String methods(String path) {
+    if (path.startsWith(RequestGuard.COMMANDS)) {
+      return "GET, HEAD, POST, OPTIONS";
+    }
     return path.matches("/(optimize|hosts/|events|loads/(match|pods)|decisions/.*/outcome).*")
         ? "POST, OPTIONS"
         : "GET, HEAD, OPTIONS";

@@ -38,6 +38,8 @@ public class RequestGuard {
 
   public static final String GZIP = "application/gzip";
 
+  public static final String COMMANDS = "/commands";
+
   static final String REQUEST_ID = "X-Request-Id";
 
   /** The largest body, bytes. */
@@ -63,6 +65,7 @@ public class RequestGuard {
 
   private static final int BEFORE_ALL_ROUTES = 1000;
   private static final String ADMITTED = RequestGuard.class.getName();
+  private static final String READ_ONLY = ADMITTED + ".readOnly";
   private static final Set<HttpMethod> METHODS =
       Set.of(HttpMethod.GET, HttpMethod.HEAD, HttpMethod.POST, HttpMethod.OPTIONS);
   // Routing ignores parameters of a path segment.
@@ -78,6 +81,7 @@ public class RequestGuard {
           "/events",
           "/hosts",
           "/loads",
+          COMMANDS,
           RECORDING);
   private static final String BEARER = "Bearer ";
   private static final String JSON = "application/json";
@@ -99,8 +103,9 @@ public class RequestGuard {
    * every request is refused.
    *
    * @param valid supplies the tokens for each request, because they can be renewed
+   * @param readOnly the same for those that can change nothing
    */
-  public record Tokens(Supplier<List<String>> valid) {
+  public record Tokens(Supplier<List<String>> valid, Supplier<List<String>> readOnly) {
 
     boolean any() {
       return valid.get().stream().anyMatch(token -> !token.isBlank());
@@ -108,9 +113,18 @@ public class RequestGuard {
 
     /** Tells whether a token is valid. The time it takes does not show where the token differs. */
     public boolean accept(String token) {
+      return isAmong(valid.get(), token);
+    }
+
+    /** Tells whether a token may read, and no more. */
+    boolean onlyReads(String token) {
+      return isAmong(readOnly.get(), token) && !accept(token);
+    }
+
+    private static boolean isAmong(List<String> all, String token) {
       byte[] given = token.getBytes(StandardCharsets.UTF_8);
       boolean accepted = false;
-      for (String text : valid.get()) {
+      for (String text : all) {
         byte[] one = text.strip().getBytes(StandardCharsets.UTF_8);
         accepted |= one.length > 0 && MessageDigest.isEqual(one, given);
       }
@@ -125,19 +139,22 @@ public class RequestGuard {
   private void check(RoutingContext routing) {
     HttpServerRequest request = routing.request();
     identify(request, routing.response());
+    boolean readOnly = bearer(request).filter(tokens::onlyReads).isPresent();
     if (request.authority() == null) {
       refuse(routing, ApiException.malformedJson("the request names no host"));
     } else if (!isProtected(routing.normalizedPath())) {
       passOpen(routing);
-    } else if (!mayPass(request)) {
+    } else if (!readOnly && !mayPass(request)) {
       refuse(routing, ApiException.of(ErrorCode.UNAUTHORIZED));
+    } else if (readOnly && !changesNothing(request)) {
+      refuse(routing, ApiException.of(ErrorCode.FORBIDDEN));
     } else if (announcedBytes(request) > BODY_LIMIT_BYTES) {
       refuse(routing, ApiException.of(ErrorCode.PAYLOAD_TOO_LARGE));
     } else if (!hasRoom(routing)) {
       refuse(routing, ApiException.of(ErrorCode.OVERLOADED));
     } else {
       endSlowSenders(routing);
-      routing.put(ADMITTED, true);
+      routing.put(ADMITTED, true).put(READ_ONLY, readOnly);
       routing.response().putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
       // Every answer but a recording is JSON, even if the caller asks for another type.
       boolean isRecording = routing.normalizedPath().startsWith(RECORDING);
@@ -222,8 +239,28 @@ public class RequestGuard {
       // PlanRequestReader checks the deprecated token in the body.
       return tokens.any() && mayCarryToken(request);
     }
-    return header.regionMatches(true, 0, BEARER, 0, BEARER.length())
-        && tokens.accept(header.substring(BEARER.length()).strip());
+    return bearer(request).filter(tokens::accept).isPresent();
+  }
+
+  private static Optional<String> bearer(HttpServerRequest request) {
+    return Optional.ofNullable(request.getHeader(HttpHeaders.AUTHORIZATION))
+        .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
+        .map(header -> header.substring(BEARER.length()).strip());
+  }
+
+  /**
+   * The console's previews are dry runs. No other spelling passes, because the route might read it
+   * differently.
+   */
+  private static boolean changesNothing(HttpServerRequest request) {
+    return request.method().equals(HttpMethod.POST)
+        ? request.uri().matches("/optimize\\?dry_run=true(&.*)?")
+        : METHODS.contains(request.method());
+  }
+
+  /** Tells whether an admitted request has the read-only token. */
+  public static boolean isReadOnly(RoutingContext routing) {
+    return Boolean.TRUE.equals(routing.get(READ_ONLY));
   }
 
   private static boolean mayCarryToken(HttpServerRequest request) {

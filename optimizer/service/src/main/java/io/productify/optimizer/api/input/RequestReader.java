@@ -203,7 +203,8 @@ public final class RequestReader {
     return time;
   }
 
-  static Optional<Instant> optionalTime(String text) {
+  /** Returns an RFC 3339 time; empty for any other text. */
+  public static Optional<Instant> optionalTime(String text) {
     try {
       return Optional.of(time(text));
     } catch (DateTimeException e) {

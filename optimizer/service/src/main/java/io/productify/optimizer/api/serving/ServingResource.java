@@ -1,15 +1,17 @@
 package io.productify.optimizer.api.serving;
 
+import io.productify.optimizer.api.guard.ApiException;
 import io.productify.optimizer.api.input.QueryParameters;
+import io.productify.optimizer.view.ApplicationName;
 import io.productify.optimizer.view.serving.ServingState;
 import io.productify.optimizer.view.serving.ServingStates;
 import jakarta.ws.rs.GET;
-import jakarta.ws.rs.NotFoundException;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Clock;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -69,12 +71,16 @@ public final class ServingResource {
           @PathParam("group")
           String group,
       @Parameter(
-              description = "Key of the application, or its name if no other of the group has it.",
+              description =
+                  "Key of the application, or its name or job if no other has it. `web` finds `web@nomad`.",
               example = "shop")
           @PathParam("app")
           String app) {
     return book.find(group, app)
         .map(state -> ServingBody.of(state, clock.instant()))
-        .orElseThrow(NotFoundException::new);
+        .orElseThrow(() ->
+            ApiException.notFound(
+                ApplicationName.of(Optional.of(group), app)
+                    .mistake(book.states().stream().map(ServingState::target).toList())));
   }
 }

@@ -14,7 +14,9 @@ class TokensTest {
   @ValueSource(strings = {"", " ", "\t"})
   void anUnsetOrBlankTokenIsNeverOpen(String blank) {
     for (Tokens tokens :
-        new Tokens[] {new Tokens(List::of), new Tokens(() -> List.of(blank, blank))}) {
+        new Tokens[] {
+          new Tokens(List::of, List::of), new Tokens(() -> List.of(blank, blank), List::of)
+        }) {
       assertThat(tokens.any()).isFalse();
       assertThat(tokens.accept("")).isFalse();
       assertThat(tokens.accept(blank)).isFalse();
@@ -23,7 +25,7 @@ class TokensTest {
 
   @Test
   void theCurrentAndThePreviousTokenAreRightAndNothingNearThem() {
-    Tokens tokens = new Tokens(() -> List.of("current", "previous"));
+    Tokens tokens = new Tokens(() -> List.of("current", "previous"), List::of);
     assertThat(tokens.accept("current")).isTrue();
     assertThat(tokens.accept("previous")).isTrue();
     assertThat(tokens.accept("curren")).isFalse();
@@ -33,7 +35,7 @@ class TokensTest {
 
   @Test
   void aTokenIsComparedByItsBytes() {
-    Tokens tokens = new Tokens(() -> List.of("schlüssel"));
+    Tokens tokens = new Tokens(() -> List.of("schlüssel"), List::of);
     assertThat(tokens.accept("schlüssel")).isTrue();
     assertThat(tokens.accept("schlu\u0308ssel")).isFalse();
   }

@@ -4,6 +4,7 @@ import io.productify.control.Reasons;
 import io.productify.optimizer.adapters.json.DecisionBody;
 import io.productify.optimizer.adapters.json.DecisionsResponse;
 import io.productify.optimizer.adapters.json.ServiceLevelBody;
+import io.productify.optimizer.plan.request.Command;
 import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.view.Excerpt;
 import java.time.Instant;
@@ -43,7 +44,8 @@ final class DecisionText {
           counts(each),
           Excerpt.line(each.engine().name()),
           Excerpt.line(each.decisionId()),
-          Excerpt.line(Reasons.withoutAction(each.shortReason())));
+          Excerpt.line(
+              isCommand(each) ? each.reason() : Reasons.withoutAction(each.shortReason())));
     }
     return found.next() == null
         ? table.toString()
@@ -52,9 +54,16 @@ final class DecisionText {
                 .formatted(decisions.getLast().time());
   }
 
+  private static boolean isCommand(DecisionBody decision) {
+    return decision.check().source().equals(Command.SOURCE);
+  }
+
   private static String counts(DecisionBody decision) {
     DecisionBody.@Nullable AnswerBody answer = decision.answer();
     int current = decision.counts().current();
+    if (isCommand(decision)) {
+      return Integer.toString(current);
+    }
     return answer == null
         ? current + " ! none"
         : "%d -> %d%s".formatted(current, answer.desired(), answer.fallback() ? " fallback" : "");

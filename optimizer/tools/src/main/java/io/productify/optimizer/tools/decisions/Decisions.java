@@ -3,8 +3,10 @@ package io.productify.optimizer.tools.decisions;
 import io.productify.optimizer.adapters.json.DecisionsResponse;
 import io.productify.optimizer.pipeline.Decision.Direction;
 import io.productify.optimizer.tools.Tool;
+import io.productify.optimizer.tools.options.RemoteOptimizer;
 import io.productify.optimizer.tools.options.TypedTime;
 import io.productify.optimizer.tools.output.Json;
+import io.productify.optimizer.view.ApplicationName;
 import io.productify.optimizer.view.decisions.DecisionQuery;
 import java.time.Clock;
 import java.time.ZoneId;
@@ -29,7 +31,7 @@ public final class Decisions extends Tool {
   @Option(names = "--group", description = "Nomad task group.")
   private @Nullable String group;
 
-  @Option(names = "--app", description = "Application.")
+  @Option(names = "--app", description = "Key, name or job of an application; web finds web@nomad.")
   private @Nullable String app;
 
   @Option(
@@ -95,7 +97,7 @@ public final class Decisions extends Tool {
     ZoneId shown = checked(() -> TypedTime.zone("--zone", zone));
     DecisionQuery query = checked(() -> query(new TypedTime(clock.instant(), shown)));
     if (url != null) {
-      RemoteLog.warning(url).ifPresent(this::warn);
+      new RemoteOptimizer(url).warning().ifPresent(this::warn);
     }
     DecisionsResponse found =
         url == null
@@ -117,9 +119,12 @@ public final class Decisions extends Tool {
         at == null
             ? typed.span(Optional.ofNullable(from), Optional.ofNullable(to))
             : typed.around(at);
+    Optional<ApplicationName> name =
+        Optional.ofNullable(app).map(text -> ApplicationName.of(Optional.ofNullable(group), text));
     return new DecisionQuery(
-        Optional.ofNullable(group),
-        Optional.ofNullable(app),
+        name.map(ApplicationName::group)
+            .orElse(Optional.ofNullable(group).map(ApplicationName::groupOf)),
+        name.map(ApplicationName::app),
         span,
         wanted,
         Optional.empty(),

@@ -9,6 +9,7 @@ import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.options.PrometheusAddress;
 import io.productify.optimizer.tools.options.PrometheusReader;
+import io.productify.optimizer.tools.options.RemoteOptimizer;
 import io.productify.optimizer.tools.options.TypedTime;
 import io.productify.optimizer.view.decisions.DecisionQuery;
 import io.productify.optimizer.wiring.EngineWiring;
@@ -129,7 +130,7 @@ public final class RecordDecisions extends Tool {
   }
 
   private byte[] fromTheService(String address, Instant until) {
-    RemoteLog.warning(address).ifPresent(this::warn);
+    new RemoteOptimizer(address).warning().ifPresent(this::warn);
     DecisionQuery query =
         new DecisionQuery(
             Optional.ofNullable(group),

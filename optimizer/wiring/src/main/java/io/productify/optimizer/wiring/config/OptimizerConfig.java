@@ -37,6 +37,15 @@ public interface OptimizerConfig {
   /** Second accepted token, for the time of a token rotation. */
   Optional<String> tokenPrevious();
 
+  /**
+   * Bearer token that can change nothing, for the console and dashboards: see <a
+   * href="how-to/secure.md#a-read-only-token">a read-only token</a>.
+   */
+  Optional<String> readToken();
+
+  /** File with the read-only tokens instead, one per line; read again when it changes. */
+  Optional<Path> readTokenFile();
+
   /** Encrypted connections to the service. */
   TlsKeys tls();
 
