@@ -26,6 +26,7 @@ groups:
         expr: |
           time() - max by (group, app) (last_over_time(pfy_optimizer_request_due_timestamp_seconds[6h])) > 0 < 6 * 3600
           and on () pfy_optimizer_queue_depth
+          unless on (group, app) pfy_optimizer_forgotten_info
         for: 1m
         labels:
           severity: page

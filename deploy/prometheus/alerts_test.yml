@@ -35,6 +35,10 @@ tests:
         values: '130x400'
       - series: 'pfy_optimizer_request_due_timestamp_seconds{group="web", app="moved", instance="b"}'
         values: '130+60x400'
+      - series: 'pfy_optimizer_request_due_timestamp_seconds{group="web", app="forgotten"}'
+        values: '130x2 stale'
+      - series: 'pfy_optimizer_forgotten_info{group="web", app="forgotten"}'
+        values: '_x3 1x400'
     alert_rule_test:
       - eval_time: 3m
         alertname: ProductifyNotEvaluated

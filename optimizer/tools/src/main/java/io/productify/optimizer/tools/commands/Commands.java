@@ -18,7 +18,7 @@ public final class Commands {
 
   private Commands() {}
 
-  private abstract static class Given extends OperatorCommand {
+  abstract static class Given extends OperatorCommand {
     @Parameters(
         paramLabel = "APP",
         arity = "0..1",
@@ -52,7 +52,7 @@ public final class Commands {
     }
   }
 
-  private abstract static class AboutPauses extends Given {
+  abstract static class AboutPauses extends Given {
     @Option(names = "--all", description = "All applications.")
     private boolean all;
 
