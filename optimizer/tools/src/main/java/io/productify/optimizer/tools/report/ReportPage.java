@@ -67,10 +67,14 @@ record ReportPage(FleetReport report) {
 
   private static String row(ServiceReport service, String id, List<ReportWords.Column> columns) {
     String finding = badge(service) + each(ReportWords.notes(service), note -> tag("small", note));
+    String counts =
+        "<td>%s%s</td>"
+            .formatted(
+                text(ReportWords.counts(service)),
+                ReportWords.condition(service).map(note -> tag("small", note)).orElse(""));
     String figures = each(columns, column -> tag("td", column.cell().apply(service)));
     return "<tr><td><a href=\"#%s\">%s</a></td><td>%s</td>%s%s</tr>"
-        .formatted(
-            id, text(service.name()), finding, tag("td", ReportWords.counts(service)), figures);
+        .formatted(id, text(service.name()), finding, counts, figures);
   }
 
   private String notToScale() {
@@ -102,7 +106,8 @@ record ReportPage(FleetReport report) {
     }
     if (past != null) {
       html.append("<dl>");
-      ReportWords.facts(service, past)
+      words
+          .facts(service, past)
           .forEach((title, fact) -> html.append(tag("dt", title)).append(tag("dd", fact)));
       html.append("</dl>");
     }
@@ -111,7 +116,7 @@ record ReportPage(FleetReport report) {
       String policy = each(planned.configuration().lines().toList(), line -> text(line) + "\n");
       html.append(changes.isEmpty() ? "" : tag("p", changes));
       html.append(
-          "<details>%s<pre>%s</pre></details>"
+          "<details>%s<p>It has an effect once you have <a href=\"#next\">installed the autoscaler</a>.</p><pre>%s</pre></details>"
               .formatted(tag("summary", planned.instruction()), policy));
     }
     return html + "</section>\n";

@@ -123,7 +123,8 @@ record ReportWords(FleetReport report) {
       lines.add(
           new Headline(
               "Likely %s".formatted(down(totals.likelySavedHoursPerWeek())),
-              "replica-hours a week. That is an estimate from their CPU and workers, and needs a stated limit for each service."));
+              "replica-hours a week%s. That is an estimate from their CPU and workers, and needs a stated limit for each service."
+                  .formatted(money(totals.likelySavedMoneyPerMonth()))));
     }
     if (totals.extra().services() > 0) {
       lines.add(
@@ -160,16 +161,19 @@ record ReportWords(FleetReport report) {
     columns.add(new Column("memory", "at peaks", each -> share(each.use().memoryPercent())));
     columns.add(new Column("ran", "h/week", each -> whole(each.ran(Past::replicaHoursPerWeek))));
     columns.add(new Column("saves", "at least", each -> saving(each, Planned::savedHoursPerWeek)));
+    addMoney(columns, Planned::savedMoneyPerMonth);
     columns.add(
         new Column("likely", "estimate", each -> saving(each, Planned::likelySavedHoursPerWeek)));
-    currency()
-        .ifPresent(name ->
-            columns.add(
-                new Column(name, "a month", each -> saving(each, Planned::savedMoneyPerMonth))));
+    addMoney(columns, Planned::likelySavedMoneyPerMonth);
     columns.add(
         new Column("good", "as it ran", each -> mark(each) + good(each.ran(Past::goodPercent))));
     columns.add(new Column("lacked", "capacity", each -> percent(lostPercent(each))));
     return columns;
+  }
+
+  private void addMoney(List<Column> columns, ToDoubleFunction<Planned> amount) {
+    currency()
+        .ifPresent(name -> columns.add(new Column(name, "a month", each -> saving(each, amount))));
   }
 
   /** The table shows no saving that the sums leave out. */
@@ -243,14 +247,17 @@ record ReportWords(FleetReport report) {
         .filter(text -> !text.isEmpty() && service.cause().isEmpty());
   }
 
-  private static String likelySaving(Planned planned) {
+  private String likelySaving(Planned planned) {
     if (!planned.likelyWithheld().isEmpty()) {
       return "no estimate, because " + planned.likelyWithheld();
     }
     return Optional.ofNullable(planned.estimate())
         .map(estimate ->
-            "%s replica-hours a week, estimated for replicas at up to %s"
-                .formatted(down(planned.likelySavedHoursPerWeek()), estimate.limit()))
+            "%s replica-hours a week%s, estimated for replicas at up to %s"
+                .formatted(
+                    down(planned.likelySavedHoursPerWeek()),
+                    money(planned.likelySavedMoneyPerMonth()),
+                    estimate.limit()))
         .orElse("none beyond the proven one");
   }
 
@@ -263,6 +270,18 @@ record ReportWords(FleetReport report) {
     return service.replayed(Planned::likelySavedHoursPerWeek)
             - Math.max(0, service.replayed(Planned::savedHoursPerWeek))
         > ServiceReport.SAME * service.ran(Past::replicaHoursPerWeek);
+  }
+
+  /** Returns what must be true for the estimated counts of a row, which no series shows. */
+  static Optional<String> condition(ServiceReport service) {
+    return Optional.ofNullable(service.planned())
+        .map(Planned::estimate)
+        .filter(_ -> hasEstimate(service) && service.cause().isEmpty())
+        .map(estimate ->
+            estimate.concurrency() > 1
+                ? "the estimate needs a pool of %d workers or connections in each replica"
+                    .formatted(estimate.concurrency())
+                : "the estimate is too low if a pool or a lock is full before the CPU");
   }
 
   /** Returns the counts of a row: {@code 10 pods, 2 to 4 would do}. */
@@ -280,7 +299,10 @@ record ReportWords(FleetReport report) {
       return now;
     }
     if (hasEstimate(service) && !service.verdict().isShortage()) {
-      return "%s, %s would do (estimate)".formatted(now, range(planned.likelyReplicas()));
+      return service.verdict() == Verdict.SAVES
+          ? "%s, %s would do, perhaps %s"
+              .formatted(now, range(planned.replicas()), range(planned.likelyReplicas()))
+          : "%s, perhaps %s would do".formatted(now, range(planned.likelyReplicas()));
     }
     return switch (service.verdict()) {
       case SAVES -> "%s, %s would do".formatted(now, range(planned.replicas()));
@@ -323,17 +345,23 @@ record ReportWords(FleetReport report) {
       return otherBottleneck(service, past);
     }
     double saved = planned.savedHoursPerWeek();
+    String result =
+        saved == 0
+            ? "no saving is proven"
+            : saved > 0
+                ? "it saves at least " + down(saved)
+                : "it costs up to %s more".formatted(whole(Math.ceil(-saved)));
     String cost =
-        "It ran %s replica-hours a week, and the optimizer would have planned %s: %s%s."
-            .formatted(
-                whole(past.replicaHoursPerWeek()),
-                whole(planned.replicaHoursPerWeek()),
-                saved == 0
-                    ? "no saving is proven"
-                    : saved > 0
-                        ? "at least %s fewer".formatted(down(saved))
-                        : "up to %s more".formatted(whole(Math.ceil(-saved))),
-                money(planned.savedMoneyPerMonth()));
+        "It ran %s replica-hours a week, and the plan in the chart has %s. "
+                .formatted(
+                    whole(past.replicaHoursPerWeek()), whole(planned.chart().plannedHoursPerWeek()))
+            + (saved == 0 && service.verdict().isShortage()
+                ? "No saving is counted for a service that was short of replicas."
+                : "With the replicas that are starting%s, %s%s."
+                    .formatted(
+                        saved < 0 ? "" : " and a reserve for the next week",
+                        result,
+                        saved == 0 ? "" : money(planned.savedMoneyPerMonth())));
     return promise(service, past, planned)
         + cost
         + switch (service.verdict()) {
@@ -343,7 +371,7 @@ record ReportWords(FleetReport report) {
           case MAY_COST_MORE, NO_SAVING ->
               past.capacityReached() || inside(service).isPresent()
                   ? ""
-                  : " Its replicas were never near a limit, and the optimizer gives them no more than they have served unless the policy states one.";
+                  : " No overload has shown the limit of its replicas, and the optimizer gives them no more than they have served unless the policy states one.";
           default -> "";
         };
   }
@@ -372,7 +400,7 @@ record ReportWords(FleetReport report) {
   }
 
   /** Returns the facts of a service, by their titles. */
-  static Map<String, String> facts(ServiceReport service, Past past) {
+  Map<String, String> facts(ServiceReport service, Past past) {
     Map<String, String> facts = new LinkedHashMap<>();
     facts.put(
         "Good requests",
@@ -437,6 +465,6 @@ record ReportWords(FleetReport report) {
             past.capacityReached()
                 ? "higher rates overloaded it, so it is planned with "
                     + rate(new LatencyCapacity(past.provenRate(), true).safeRate())
-                : "its limit was never approached");
+                : "no overload has shown its limit");
   }
 }

@@ -29,7 +29,20 @@ class GpuHoursTest {
         new ServiceReport.Use(ten, Double.NaN, Double.NaN, Double.NaN, gpus),
         new ServiceReport.Past(7, 1680, 99.5, 0, 0, 2000, false, 1, one, one, 1, 1),
         new ServiceReport.Planned(
-            99, 1280, 400, Double.NaN, ten, Double.NaN, ten, "", null, 99, "", "", chart),
+            99,
+            1280,
+            400,
+            Double.NaN,
+            ten,
+            Double.NaN,
+            Double.NaN,
+            ten,
+            "",
+            null,
+            99,
+            "",
+            "",
+            chart),
         new ServiceReport.Notes("", List.of(), List.of(), ""));
   }
 

@@ -240,19 +240,22 @@ final class Assessment {
             : savings.atLeast(keptUp);
     String withheld = withheld(past);
     Optional<Savings.Saving> likely = savings.likely(atLeast).filter(any -> withheld.isEmpty());
-    double saved = atLeast.stated(wasShort(past));
+
     int skipped = whole.length() - judged.length();
     IntToDoubleFunction offered = step -> load[skipped + step];
     IntToDoubleFunction servable = step -> Math.max(limits.min(), proven[step]) * safe;
     double lost =
         judged.sum(step -> Math.max(0, offered.applyAsDouble(step) - servable.applyAsDouble(step)));
     double lostPercent = 100 * lost / judged.sum(offered);
+    Verdict verdict = verdict(past, atLeast, lostPercent);
+    double saved = verdict == Verdict.NO_SAVING ? 0 : atLeast.stated(wasShort(past));
     Platform platform = options.platformOf(match.workloads());
     PresentScaling present = new PresentScaling(judged, spec);
     List<String> changes = present.changesBy(limits);
     double hourlyPrice = options.price().map(price -> price.of(spec)).orElse(Double.NaN);
     double spent = Math.max(100 - Math.min(MAX_STATED_PERCENT, serviceLevel), lostPercent);
     String subject = unit == LoadUnit.CORES ? match.name() : match.load().load().text();
+    double likelySaved = likely.map(saving -> saving.stated(false)).orElse(Double.NaN);
     Planned planned =
         new Planned(
             serviceLevel,
@@ -260,7 +263,8 @@ final class Assessment {
             saved,
             hourlyPrice * saved * WEEKS_PER_MONTH,
             replicas(atLeast),
-            likely.map(saving -> saving.stated(false)).orElse(Double.NaN),
+            likelySaved,
+            hourlyPrice * likelySaved * WEEKS_PER_MONTH,
             likely.map(this::replicas).orElse(Replicas.UNKNOWN),
             withheld,
             likely
@@ -270,10 +274,12 @@ final class Assessment {
                 .orElse(null),
             Math.max(0, past.goodPercent() + past.lostPercent() - spent),
             platform.instruction() + " " + subject,
-            changes.stream().map("# %s\n"::formatted).collect(Collectors.joining())
+            Stream.concat(changes.stream(), terms.originOfTheLevel(unit).stream())
+                    .map("# %s\n"::formatted)
+                    .collect(Collectors.joining())
                 + configuration(platform, limits, safe, past.capacityReached()),
             chart(atLeast.counts(), rate));
-    Verdict verdict = verdict(past, atLeast, lostPercent);
+
     String why = wasShort(past) ? causeOfLosses(present) : present.causeOfSurplus();
     boolean losesRequests = verdict == Verdict.SERVES_LESS || verdict.isShortage();
     String advice = losesRequests ? "" : advice(past, planned, savings, platform);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param source the address of Prometheus; empty for an invented fleet
  * @param found the services that were found; more than the listed ones after an interruption
- * @param services those that lose requests first, and then the largest saving
+ * @param services those that lose requests first, and then the largest saving, proven or likely
  */
 public record FleetReport(
     String source,
@@ -37,13 +37,15 @@ public record FleetReport(
    * @param extra of those that would run more
    * @param likelySavedHoursPerWeek by the estimate of each service that has one, and else by its
    *     proven saving
+   * @param likelySavedMoneyPerMonth the same of those whose size is known; {@code NaN} without any
    */
   public record Totals(
       int services,
       double replicaHoursPerWeek,
       Sum saving,
       Sum extra,
-      double likelySavedHoursPerWeek) {}
+      double likelySavedHoursPerWeek,
+      double likelySavedMoneyPerMonth) {}
 
   /**
    * The change in the replicas of some services.
@@ -54,8 +56,7 @@ public record FleetReport(
   public record Sum(int services, double replicaHoursPerWeek, double moneyPerMonth) {
 
     private static Sum of(List<ServiceReport> all, Predicate<ServiceReport> counts) {
-      List<ServiceReport> some =
-          all.stream().filter(each -> each.verdict() != Verdict.NO_SAVING).filter(counts).toList();
+      List<ServiceReport> some = all.stream().filter(counts).toList();
       return new Sum(
           some.size(),
           Math.abs(some.stream().mapToDouble(FleetReport::saved).sum()),
@@ -72,11 +73,13 @@ public record FleetReport(
   public static FleetReport of(
       Optional<String> source, ReportOptions options, int found, List<ServiceReport> done) {
     List<ServiceReport> replayed = done.stream().filter(each -> each.cause().isEmpty()).toList();
-    ToDoubleFunction<Planned> size =
+    ToDoubleFunction<ServiceReport> size =
         replayed.stream()
                 .allMatch(each -> Double.isFinite(each.replayed(Planned::savedMoneyPerMonth)))
-            ? Planned::savedMoneyPerMonth
-            : Planned::savedHoursPerWeek;
+            ? FleetReport::likelyMoney
+            : FleetReport::likelySaved;
+    List<ServiceReport> servingAsMuch =
+        replayed.stream().filter(each -> each.verdict() != Verdict.SERVES_LESS).toList();
     TimeGrid period = options.period();
     return new FleetReport(
         source.orElse(""),
@@ -91,15 +94,17 @@ public record FleetReport(
             replayed.stream().mapToDouble(each -> each.ran(Past::replicaHoursPerWeek)).sum(),
             Sum.of(replayed, each -> saved(each) > 0 && each.verdict() != Verdict.SERVES_LESS),
             Sum.of(replayed, each -> saved(each) < 0 && each.verdict() != Verdict.NOT_BOUND_BY_CPU),
-            replayed.stream()
-                .filter(each -> each.verdict() != Verdict.SERVES_LESS)
-                .mapToDouble(each -> Math.max(0, likelySaved(each)))
-                .sum()),
+            servingAsMuch.stream().mapToDouble(each -> Math.max(0, likelySaved(each))).sum(),
+            servingAsMuch.stream()
+                .mapToDouble(each -> Math.max(0, likelyMoney(each)))
+                .filter(Double::isFinite)
+                .reduce(Double::sum)
+                .orElse(Double.NaN)),
         done.stream()
             .sorted(
                 Comparator.comparing((ServiceReport each) -> !each.verdict().isShortage())
                     .thenComparingDouble(
-                        each -> each.cause().isEmpty() ? -each.replayed(size) : Double.NaN)
+                        each -> each.cause().isEmpty() ? -size.applyAsDouble(each) : Double.NaN)
                     .thenComparing(ServiceReport::verdict)
                     .thenComparing(ServiceReport::load))
             .toList());
@@ -109,6 +114,11 @@ public record FleetReport(
   public static double likelySaved(ServiceReport service) {
     double likely = service.replayed(Planned::likelySavedHoursPerWeek);
     return Double.isNaN(likely) ? saved(service) : likely;
+  }
+
+  private static double likelyMoney(ServiceReport service) {
+    double likely = service.replayed(Planned::likelySavedMoneyPerMonth);
+    return Double.isNaN(likely) ? service.replayed(Planned::savedMoneyPerMonth) : likely;
   }
 
   private static double saved(ServiceReport service) {

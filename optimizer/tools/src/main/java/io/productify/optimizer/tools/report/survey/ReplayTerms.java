@@ -68,6 +68,20 @@ record ReplayTerms(
         : serviceLevel(unit);
   }
 
+  /** Says that the service level is a suggestion; empty if it is the user's own. */
+  Optional<String> originOfTheLevel(LoadUnit unit) {
+    double level = serviceLevel(unit);
+    String origin =
+        unit != LoadUnit.REQUESTS || level == USUAL_SERVICE_LEVEL
+            ? "is a default"
+            : level < USUAL_SERVICE_LEVEL
+                ? "allows for the errors that it has had"
+                : "is what it has kept with room to spare";
+    return Optional.of(
+            "The service level of %s %% %s. Replace it with your SLO.".formatted(level, origin))
+        .filter(_ -> options.serviceLevel().isEmpty());
+  }
+
   private static double keptWith(double badPercent) {
     return SERVICE_LEVELS.stream()
         .filter(level -> SPARE * badPercent <= 100 - level)

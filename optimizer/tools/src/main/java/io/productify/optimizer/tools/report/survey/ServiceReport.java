@@ -172,6 +172,7 @@ public record ServiceReport(
   /**
    * The figures of the replay.
    *
+   * @param replicaHoursPerWeek those that ran, less the saving
    * @param savedHoursPerWeek replica-hours; below 0 if it would have run more
    * @param goodPercent at most the service level, less the errors that no count prevents
    * @param likelySavedHoursPerWeek an estimate from CPU and workers, which no history proves
@@ -186,6 +187,7 @@ public record ServiceReport(
       double savedMoneyPerMonth,
       Replicas replicas,
       double likelySavedHoursPerWeek,
+      double likelySavedMoneyPerMonth,
       Replicas likelyReplicas,
       String likelyWithheld,
       @Nullable Estimate estimate,
@@ -216,7 +218,19 @@ public record ServiceReport(
       List<Double> ran,
       List<Double> planned,
       List<Double> needed,
-      List<Double> lostPercent) {}
+      List<Double> lostPercent) {
+
+    /** Returns the replica-hours under the planned line, which has no starts and no reserve. */
+    public double plannedHoursPerWeek() {
+      return 7
+          * 24
+          * planned.stream()
+              .filter(Double::isFinite)
+              .mapToDouble(count -> count)
+              .average()
+              .orElse(Double.NaN);
+    }
+  }
 
   static ServiceReport of(Match match, Verdict verdict, String cause) {
     return new ServiceReport(
