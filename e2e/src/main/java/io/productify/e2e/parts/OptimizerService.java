@@ -118,6 +118,17 @@ public final class OptimizerService {
     return ended.text();
   }
 
+  /** Pauses a direction until 2998, after a mistyped end of that command was refused. */
+  public void pauseAfterATypo(String app, String direction) {
+    Ended typo = command("pause", app, "--direction=" + direction, "--until=2998-13-01T00:00:00Z");
+    if (typo.code() != 2
+        || !typo.text().contains("--until must be a time")
+        || ask("/commands").toString().contains(app)) {
+      throw new IllegalStateException("a mistyped end was not refused: " + typo);
+    }
+    order("pause", app, "--direction=" + direction, "--until=2998-01-01T00:00:00Z");
+  }
+
   /** Tells whether it has the thread that fits models in the background. */
   public boolean fitsInBackground() {
     File[] threads = new File("/proc/" + process.pid() + "/task").listFiles();

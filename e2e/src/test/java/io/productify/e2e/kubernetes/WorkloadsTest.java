@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -103,20 +104,25 @@ class WorkloadsTest {
     String pause = "pause_scale_" + direction;
     Workload shop = cluster.deployment(name).create(count, 0).awaitReady(count);
     cluster.mesh.load(shop, time -> rate);
-    shop.autoscale(
-        promise(name, "learn_capacity: false, %s: '2999-01-01T00:00:00Z'".formatted(pause)));
+    shop.autoscale(promise(name, "learn_capacity: false, %s: '2999-01-01'".formatted(pause)));
+    Consumer<String> awaitPaused =
+        words ->
+            shop.awaitStatus(status ->
+                status
+                    .toString()
+                    .matches(
+                        ".*(the load needs|fail|slow|as long).*Scale-%s is paused%s.*"
+                            .formatted(direction, words)));
 
-    shop.awaitStatus(status ->
-        status
-            .toString()
-            .matches(
-                ".*(the load needs|fail|slow|as long).*Scale-%s is paused until 2999.*"
-                    .formatted(direction)));
-    assertThat(cluster.plane.scales(shop)).isEmpty();
-
+    awaitPaused.accept(", and its end is mistyped");
+    cluster.optimizer.pauseAfterATypo(name, direction);
     cluster.api.patch(
         shop.resource(),
         "{'spec':{'load':{'parameters':{'%s':'2020-01-01T00:00:00Z'}}}}".formatted(pause));
+    awaitPaused.accept(" until 2998");
+    assertThat(cluster.plane.scales(shop)).isEmpty();
+
+    cluster.optimizer.order("resume", name);
     Await.until(
         "the change", () -> direction.equals("up") ? shop.ready() > count : shop.ready() < count);
   }

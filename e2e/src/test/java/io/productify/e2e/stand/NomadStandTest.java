@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -124,22 +125,28 @@ class NomadStandTest {
                         // Only the pause is to keep the count, and no wait for scale-down tests.
                         "learn_capacity = " + direction.equals("up"),
                         "pause_scale_%s = \"%s\"".formatted(direction, end))));
-    Job job = stand.run(until.apply("2999-01-01T00:00:00Z"));
+    Consumer<String> awaitPaused =
+        words ->
+            Await.until(
+                "a change that is paused" + words,
+                () ->
+                    stand
+                        .askOptimizer("/applications/-/" + name)
+                        .toString()
+                        .matches(
+                            ".*(the load needs|fail|slow|as long).*Scale-%s is paused%s.*"
+                                .formatted(direction, words)));
+    Job job = stand.run(until.apply("2999-01-01"));
     try (Visitors visitors = new Visitors(stand, job, rate)) {
       Await.until("a plan", () -> !applications("traefik:%s@nomad".formatted(name)).isEmpty());
-      Await.until(
-          "a change that is paused",
-          () ->
-              stand
-                  .askOptimizer("/applications/-/%s@nomad".formatted(name))
-                  .toString()
-                  .matches(
-                      ".*(the load needs|fail|slow|as long).*Scale-%s is paused until 2999.*"
-                          .formatted(direction)));
+      awaitPaused.accept(", and its end is mistyped");
+      stand.optimizer().pauseAfterATypo(name, direction);
+      stand.run(until.apply("2020-01-01T00:00:00Z"));
+      awaitPaused.accept(" until 2998");
       assertThat(job.count()).isEqualTo(count);
       assertThat(job.orders()).isEmpty();
 
-      stand.run(until.apply("2020-01-01T00:00:00Z"));
+      stand.optimizer().order("resume", name);
       Await.until(
           "the change", () -> direction.equals("up") ? job.count() > count : job.count() < count);
       visitors.awaitAllServed();

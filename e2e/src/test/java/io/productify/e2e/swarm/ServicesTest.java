@@ -170,15 +170,22 @@ class ServicesTest {
     swarm.create(
         "frozen",
         LOADED
-            + "+policy=quick +max_replicas=2 +scale_up_cpu_avg=20 +scale_down_cpu=10 +pause_scale_up=2999-01-01T00:00:00Z");
+            + "+policy=quick +max_replicas=2 +scale_up_cpu_avg=20 +scale_down_cpu=10 +pause_scale_up=2999-01-01");
     Load load = load("frozen");
     daemon.until(
         "frozen",
-        row -> row.text("why").matches(".*Scale-up is paused until 2999.*reactive: \\+1.*"));
-    assertThat(daemon.cycles("frozen", 2)).allMatch(row -> row.number("count") == 1);
-
+        row ->
+            row.text("why")
+                .matches(".*Scale-up is paused, and its end is mistyped.*reactive: \\+1.*"));
+    daemon.optimizer.pauseAfterATypo("frozen", "up");
     update(
         "--label-add swarmctl.pause_scale_up=2020-01-01T00:00:00Z --label-add swarmctl.pause_scale_down=true frozen");
+    daemon.until(
+        "frozen",
+        row -> row.text("why").matches(".*Scaling is paused until 2998.*reactive: \\+1.*"));
+    assertThat(daemon.cycles("frozen", 2)).allMatch(row -> row.number("count") == 1);
+
+    daemon.optimizer.order("resume", "frozen");
     swarm.awaitRunning("frozen", 2);
     load.close();
     daemon.until(
