@@ -12,6 +12,7 @@ import io.productify.optimizer.adapters.sql.Retention;
 import io.productify.optimizer.pipeline.ShadowPlan;
 import io.productify.optimizer.testing.Await;
 import io.productify.optimizer.tools.Outcome;
+import io.productify.optimizer.tools.options.RemoteOptimizer;
 import io.productify.optimizer.view.decisions.Decisions;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -224,13 +225,13 @@ class DecisionsTest {
     "http://[::1]:8080/, false"
   })
   void plainHttpToAnotherMachineGetsAWarning(String url, boolean warns) {
-    assertThat(RemoteLog.warning(url).isPresent()).isEqualTo(warns);
+    assertThat(new RemoteOptimizer(url).warning().isPresent()).isEqualTo(warns);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"http://me:hush@127.0.0.1:1", "http://127.0.0.1:1/?token=hush"})
   void anAddressWithASecretIsRefusedAndNotRepeated(String url) {
-    assertThatThrownBy(() -> RemoteLog.warning(url))
+    assertThatThrownBy(() -> new RemoteOptimizer(url))
         .hasMessageContaining("OPTIMIZER_TOKEN")
         .hasMessageNotContaining("hush");
   }
