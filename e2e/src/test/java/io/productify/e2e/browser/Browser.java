@@ -149,6 +149,24 @@ final class Browser implements AutoCloseable {
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
   }
 
+  /** Sets the time zone of this tab, such as Europe/Berlin. */
+  void zone(String id) {
+    driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", id));
+  }
+
+  /** Clicks the middle of what a selector finds, also if another element takes that click. */
+  void clickAt(String selector) {
+    await(
+        selector + " is clicked",
+        () -> {
+          List<WebElement> found = all(selector);
+          found.stream()
+              .limit(1)
+              .forEach(first -> new Actions(driver).moveToElement(first).click().perform());
+          return !found.isEmpty();
+        });
+  }
+
   void press(CharSequence... keys) {
     for (CharSequence key : keys) {
       new Actions(driver).sendKeys(key).perform();

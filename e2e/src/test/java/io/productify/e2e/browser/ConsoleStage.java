@@ -85,13 +85,12 @@ final class ConsoleStage implements AutoCloseable {
     }
   }
 
-  /** Sends a request that is refused because the load cannot be read. */
-  void refused(String group, String app) {
+  /** Sends a request that gets no plan. */
+  void refused(ObjectNode request, int status) {
     try {
       HttpResponse<String> answer =
-          Http.postJson(
-              optimizer.address() + "/optimize", TOKEN, request(group, app, 2).toString());
-      assertThat(answer.statusCode()).as(answer.body()).isEqualTo(503);
+          Http.postJson(optimizer.address() + "/optimize", TOKEN, request.toString());
+      assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
     } catch (IOException e) {
       throw new UncheckedIOException("the optimizer was not asked", e);
     }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -39,12 +40,13 @@ class ConsoleTest {
     List<ObjectNode> requests =
         List.of(
             promising("bookshop").put("max_replicas", 5),
-            paused(promising("diurnal")),
+            paused(promising("diurnal").put("current_replicas", 12)),
             promising("search").put("min_replicas", 3),
-            ConsoleStage.request("web", "idle", 0).put("min_replicas", 0),
+            ConsoleStage.request("web", "idle", 0).put("min_replicas", 0).put("max_replicas", 0),
             ConsoleStage.request("", "held", 4).put("engine", "hold"));
     for (int step = 0; step < 40; step++) {
       stage.clock.advance(ConsoleStage.STEP);
+      requests.get(2).put("rolling_out", step >= 20 && step < 23);
       requests.forEach(
           request -> request.set("current_replicas", stage.ask(request).at("/desired/0")));
     }
@@ -93,7 +95,7 @@ class ConsoleTest {
   void eachStateHasItsSentenceAndAnswers(
       String place, String status, String sentence, String answer) {
     stage.open("#/" + place, WIDE, 900);
-    browser.awaitText("#decisions", " decisions");
+    browser.awaitText("#decisions", " min, ");
 
     assertThat(browser.text("#headline")).contains(status, sentence);
     assertThat(browser.text("#answers")).contains(answer);
@@ -150,7 +152,9 @@ class ConsoleTest {
     browser.press(Keys.TAB, Keys.ARROW_RIGHT);
     browser.awaitText("#what-if-result", "min = 4");
     browser.press(Keys.END);
-    browser.awaitText("#what-if-result", "must not exceed");
+    browser.awaitText("#what-if-result", "the minimum of 40 is above the maximum of 20");
+    browser.find("#reset").click();
+    assertThat(browser.text("#value-min")).isEqualTo("3");
   }
 
   @Test
@@ -166,11 +170,105 @@ class ConsoleTest {
     assertThat(browser.number("document.querySelector('#chart .tried').getBBox().y"))
         .as("distance of the tried capacity from the top")
         .isLessThan(browser.number("document.querySelector('#chart .capacity').getBBox().y"));
+    assertThat(browser.text(".legend")).contains("What if");
     browser.picture("what-if");
     assertThat(stage.get("/applications/web/bookshop")).isEqualTo(before);
 
     browser.find("#reset").click();
     assertThat(browser.all("#chart .tried")).isEmpty();
+  }
+
+  @Test
+  void whatIfSaysThatAPlanMissesTheSloOrStaysTheSameAndWritesATimeAsAPolicyDoes() {
+    stage.open("#/web/bookshop", WIDE, 900);
+
+    browser.find("#try-service_level").sendKeys(Keys.END);
+    browser.awaitText("#what-if-result", "This plan misses the SLO of 99.99");
+    assertThat(browser.text("#what-if-result"))
+        .contains("the maximum is 5", "The plan stays the same");
+
+    browser.find("#try-startup_delay").sendKeys(Keys.END);
+    browser.awaitText("#what-if-result", "startup_delay = \"10m\"");
+    browser.find("#try-startup_delay").sendKeys(Keys.HOME);
+    browser.awaitText("#what-if-result", "startup_delay = \"0s\"");
+  }
+
+  @Test
+  void aPauseShowsInTheOverviewInTheWayToTheCountAndInTheChart() {
+    stage.open("", WIDE, 900);
+    assertThat(browser.text("#totals")).contains("1 application paused");
+    assertThat(browser.text("tr:has(a[href$=diurnal])"))
+        .contains("Paused", "scale-down is paused until 2026-01-15 08:00 UTC");
+
+    stage.open("#/web/diurnal", WIDE, 1900);
+
+    assertThat(browser.text("#why"))
+        .contains(
+            "Why 12 replicas?", "because scale-down is paused", "12 replicas, 100 requests/s each");
+    assertThat(browser.text("#answers")).contains("It is paused", "It still adds replicas");
+    browser.await("its bar", () -> browser.all("#chart .pause").size() == 1);
+    browser.picture("paused");
+  }
+
+  @Test
+  void aClickOnADeployAndTheKeyboardOpenTheDecisionsOfThatTime() {
+    stage.open("#/web/search", WIDE, 1400);
+
+    browser.clickAt("#chart .deploy");
+    browser.awaitText("#chosen", "08:12 to 08:18: a deploy");
+    assertThat(browser.text("#chosen details[open]")).contains("Load", "Capacity");
+
+    browser.press(Keys.ESCAPE);
+    assertThat(browser.find("#chosen").isDisplayed()).isFalse();
+    browser.press(Keys.ARROW_LEFT, Keys.ENTER);
+    browser.awaitText("#chosen", "a deploy");
+  }
+
+  @Test
+  void limitsThatNomadHasNotToldAreNotKnown() {
+    stage.open("#/web/idle", WIDE, 1900);
+    assertThat(browser.text("#why")).containsSubsequence("Your limits", "Not known");
+    assertThat(browser.text("main")).doesNotContain("0 or more", "without a maximum");
+
+    stage.open("#/web/search", WIDE, 1900);
+    assertThat(browser.text("#why")).contains("3 to 20");
+  }
+
+  @Test
+  void aPageHasTheTimeZoneOfItsReasonsAndEachPageNamesItsZone() {
+    stage.open("#/web/search", WIDE, 900);
+    browser.zone("America/New_York");
+    browser.reload();
+    browser.awaitText("#status", "08:50 UTC");
+    browser.awaitText("#decisions", "to 14 Jan 08:50");
+
+    browser.find("#to-overview").click();
+
+    browser.awaitText("#status", "03:50 America/New_York");
+    browser.zone("");
+  }
+
+  @Test
+  void aPhoneShowsTheErrorBudgetsAndSeveralTimes() {
+    stage.open("", 390, 900);
+    assertThat(browser.text("#list")).contains("used up");
+
+    stage.open("#/web/search", 390, 900);
+    assertThat(Pattern.compile("\\d\\d:\\d\\d").matcher(browser.text("#chart")).results())
+        .hasSizeGreaterThanOrEqualTo(3);
+  }
+
+  @Test
+  void noLabelOfAReasonTouchesItsText() {
+    stage.open("#/web/search", WIDE, 900);
+
+    assertThat(
+            browser.number(
+                """
+                Math.min(...[...document.querySelectorAll('#reason .detail')].map(({ children: [label, text] }) =>
+                  text.getBoundingClientRect().left - label.getBoundingClientRect().left - label.scrollWidth))\
+                """))
+        .isBetween(8.0, 24.0);
   }
 
   @ParameterizedTest

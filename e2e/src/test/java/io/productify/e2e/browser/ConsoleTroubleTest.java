@@ -7,6 +7,7 @@ import io.productify.e2e.process.FreePorts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -38,15 +39,22 @@ class ConsoleTroubleTest {
     manyApplicationsComeInPages();
     namesAreNeverMarkup();
     anObservedApplicationHasBothCountsAndTheirHours();
+    aNewCauseGetsALineAndAPauseKeepsTheAdvice();
+    aRefusedPolicyIsShown();
+    anHourOfLastWeekCanBeChosen();
     aStoppedAgentIsNoticed();
     theOptimizerGoesAndComesBackWithoutItsPrometheus();
+    signingOutForgetsTheTokenAndTheData();
   }
 
   private void aWrongTokenCanBeMended() {
     browser.open(stage.optimizer.address() + "/", 1280, 900);
+    stage.giveToken("wr€ng");
+    browser.awaitText("#token-problem", "does not accept this token");
     stage.giveToken("wrong");
     browser.awaitText("#token-problem", "does not accept this token");
-    browser.press(Keys.ESCAPE);
+    browser.await("the dialog is open", () -> browser.find("#token-cancel").isDisplayed());
+    browser.find("#token-cancel").click();
     browser.awaitText("#notice", "button Token");
     browser.tabTo("document.activeElement.id === 'token-button'");
     browser.press(Keys.ENTER);
@@ -101,9 +109,85 @@ class ConsoleTroubleTest {
     browser.picture("observed");
   }
 
+  private void aNewCauseGetsALineAndAPauseKeepsTheAdvice() {
+    ObjectNode request = ConsoleStage.request("web", "bookshop", 1);
+    request
+        .putObject("overrides")
+        .put("service_level", 99.9)
+        .put("requests_per_second_per_replica", 1)
+        .put("pause_scale_up", true);
+    stage.ask(request);
+    stage.open("#/web/bookshop", 1280, 900);
+    assertThat(browser.text("#answers")).contains("End the pause").doesNotContain("Watch");
+
+    stage.clock.advance(ConsoleStage.STEP);
+    request
+        .put("max_replicas", 1)
+        .withObject("/overrides")
+        .put("pause_scale_up", false)
+        .put("pause_scale_down", true);
+    assertThat(stage.ask(request).path("short_reason").asText())
+        .endsWith(". Raise it. Scale-down is paused");
+    stage.clock.advance(ConsoleStage.STEP);
+    request.withObject("/overrides").put("pause_scale_down", false);
+    stage.ask(request);
+
+    browser.reload();
+    browser.await("three lines", () -> browser.all("#decisions details").size() == 3);
+    assertThat(browser.text("#decisions details"))
+        .contains("that is the maximum")
+        .doesNotContain("paused");
+  }
+
+  private void aRefusedPolicyIsShown() {
+    for (String app : List.of("bookshop", "new")) {
+      ObjectNode request = ConsoleStage.request("web", app, 2);
+      request.putObject("overrides").put("service_levl", 99.9);
+      stage.clock.advance(Duration.ofSeconds(10));
+      stage.refused(request, 422);
+
+      stage.open("#/web/" + app, 1280, 900);
+
+      assertThat(browser.text("#headline"))
+          .contains("Holding 2 replicas", "service_levl is unknown");
+      assertThat(browser.text("#answers"))
+          .containsSubsequence("Is it working?\nNo\n", "Correct the policy");
+      browser.awaitText("#decisions", "the policy is refused");
+    }
+    browser.picture("refused");
+    stage.refused(ConsoleStage.request("web", "other", 2).put("engine", "exakt"), 400);
+    stage.open("#/web/other", 1280, 900);
+    assertThat(browser.text("#headline")).contains("engine must be one of");
+  }
+
+  private void anHourOfLastWeekCanBeChosen() {
+    stage.clock.advance(Duration.ofDays(6));
+    stage.ask(ConsoleStage.request("web", "bookshop", 2));
+    stage.ask(ConsoleStage.request("web", "diurnal", 2));
+    stage.open("#/web/bookshop", 1280, 1400);
+
+    browser.find("#range-168").click();
+    browser.clickAt("#chart .pause");
+    browser.awaitText("#chosen", "Scale-up is paused");
+    browser.picture("last-week");
+
+    browser.find("#range-1").click();
+    browser.awaitText("#decisions", "the policy is refused");
+    assertThat(browser.text("#chart")).doesNotContain("Now");
+  }
+
+  private void signingOutForgetsTheTokenAndTheData() {
+    browser.find("#token-button").click();
+    browser.find("#sign-out").click();
+
+    browser.awaitText("#notice", "needs the token");
+    assertThat(browser.value("sessionStorage.getItem('productify.token')")).isEqualTo("");
+    assertThat(browser.all("#list a")).isEmpty();
+  }
+
   private void aStoppedAgentIsNoticed() {
     stage.clock.advance(Duration.ofMinutes(20));
-    browser.reload();
+    stage.open("#/web/diurnal", 1280, 900);
     browser.awaitText("#headline", "Holding 2 replicas");
     assertThat(browser.text("#answers")).contains("Check the agent");
     browser.picture("held");
@@ -125,10 +209,18 @@ class ConsoleTroubleTest {
             "false",
             "OPTIMIZER_PROMETHEUS_URL",
             "http://127.0.0.1:" + FreePorts.next()));
-    stage.refused("web", "diurnal");
+    stage.refused(ConsoleStage.request("web", "diurnal", 2), 503);
     browser.awaitText("#answers", "Bring the metrics back");
     assertThat(browser.text("#why")).contains("Prometheus cannot be reached");
     assertThat(browser.find("#alarm").isDisplayed()).isFalse();
     browser.picture("metrics-missing");
+
+    stage.refused(ConsoleStage.request("web", "bursty", 2), 503);
+    stage.open("#/", 1280, 900);
+    assertThat(browser.text("#totals h1")).isEqualTo("2 of 2 applications need you.");
+    stage.clock.advance(Duration.ofMinutes(10));
+    stage.refused(ConsoleStage.request("web", "diurnal", 2), 503);
+    browser.reload();
+    browser.awaitText("#totals h1", "2 of 2 applications need you, and 1 of them is not evaluated");
   }
 }

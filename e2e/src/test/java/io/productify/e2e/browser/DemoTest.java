@@ -70,6 +70,8 @@ class DemoTest {
         .as("the console's what-if")
         .contains("until the release at");
 
+    statesOneHeadroom(
+        new ObjectMapper().readTree(Http.get(address[1] + "/decisions?limit=1000", address[3])));
     restsAtNight(
         new ObjectMapper().readTree(Http.get(address[1] + "/decisions?limit=300", address[3])));
     showsWhatAReplicaServesAndTotalsThatAgreeWithTheRow(lines.get(0).split(" ", -1)[1]);
@@ -89,6 +91,10 @@ class DemoTest {
     browser.awaitText("#capacity", "Waiting requests");
     browser.picture("model");
     assertThat(browser.text("#capacity")).contains("first token", "limit: 2.5", "tokens/s");
+    assertThat(browser.text("#capacity dl"))
+        .containsPattern("First token\n[\\d.]+ s")
+        .containsPattern("Waiting requests\n\\d");
+    assertThat(browser.all("#capacity line")).as("only the limit").hasSize(1);
     assertThat(browser.all("#capacity rect")).hasSize(240);
     assertThat(browser.text("main")).doesNotContain("NaN", "undefined", "null", "Invalid");
     assertThat(browser.complaints()).isEmpty();
@@ -120,12 +126,52 @@ class DemoTest {
     assertThat(browser.text("#answers")).contains("good", "lost for lack of replicas");
     assertThat(browser.text("main")).doesNotContain("NaN", "undefined", "null", "Invalid");
     assertThat(browser.complaints()).isEmpty();
+    assertThat(browser.all("#capacity text"))
+        .as("labels among the points")
+        .allMatch(label -> "130".equals(label.getDomAttribute("y")));
     browser.picture("capacity");
+    findsTheOutage(browser);
     downloadsARecordingThatReplays(browser);
 
     browser.open(console.replace("web/shop", ""), 1280, 900);
     browser.awaitText("#totals", "measured");
     assertThat(browser.text("#list")).contains(browser.find("#totals .value").getText());
+  }
+
+  private static void statesOneHeadroom(JsonNode day) {
+    String headline = "the forecast with headroom is ";
+    assertThat(day.get("decisions"))
+        .filteredOn(step -> step.get("short_reason").asText().contains(headline))
+        .isNotEmpty()
+        .allSatisfy(step ->
+            assertThat(figureAfter(headline, step.get("short_reason").asText()))
+                .isCloseTo(
+                    figureAfter("needs room for ", step.get("reason").asText()), within(0.5)));
+  }
+
+  private static double figureAfter(String words, String text) {
+    return Double.parseDouble(text.split(words, 2)[1].split(" ", 2)[0]);
+  }
+
+  private static void findsTheOutage(Browser browser) {
+    assertThat(browser.text("#reason"))
+        .contains("the error budget is spent")
+        .doesNotContain("higher than any known");
+    assertThat(figureAfter("with headroom is ", browser.text("#headline h1")))
+        .isCloseTo(figureAfter("needs room for ", browser.text("#reason")), within(0.5));
+
+    browser.find("#show-when").click();
+
+    browser.awaitText("#chosen", "more replicas did not help");
+    assertThat(browser.text("#chosen"))
+        .containsPattern("14 Jan 16:0\\d to 16:\\d\\d: 100 % of the requests failed")
+        .contains("a scale-up test");
+    assertThat(browser.find("#range-24").getDomAttribute("aria-pressed")).isEqualTo("true");
+    browser.awaitText("#decisions", "Show these decisions");
+    assertThat(browser.all("#chart path.failed")).isNotEmpty();
+    assertThat(browser.all("#chart rect.failed")).isNotEmpty();
+    assertThat(browser.all("#chart .scale_up_test")).isNotEmpty();
+    browser.picture("outage");
   }
 
   private void downloadsARecordingThatReplays(Browser browser) {

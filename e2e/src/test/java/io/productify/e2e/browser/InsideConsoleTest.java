@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Two replicas of each application count 20 requests/s themselves. */
+/**
+ * Two replicas of each application count 20 requests/s themselves. Three more applications are
+ * behind a proxy.
+ */
 class InsideConsoleTest {
 
   private static final String INSIDE = "counted inside the replicas";
@@ -39,6 +42,7 @@ class InsideConsoleTest {
       write(prometheus, "roomy", 0.02, false);
       write(prometheus, "pooled", 0.2, true);
       write(prometheus, "crowded", 0.5, true);
+      writeProxied(prometheus);
       OptimizerService optimizer =
           OptimizerService.start(
               scene, ConsoleStage.TOKEN, Map.of("OPTIMIZER_PROMETHEUS_URL", prometheus.address()));
@@ -58,7 +62,90 @@ class InsideConsoleTest {
           .contains("Not known", "The replicas look full")
           .doesNotContain("good, " + INSIDE);
       assertThat(browser.complaints()).isEmpty();
+
+      aConfiguredCapacityIsNotShownAsServed(optimizer, browser);
+      aMistypedLoadIsNoMissingSlo(optimizer, browser);
+      // No overview has read the week of this one.
+      browser.open("about:blank", 1280, 900);
+      assertThat(ask(optimizer, "traefik:unread", 2)).isEqualTo(200);
+      prometheus.kill();
+      aWeekThatCannotBeReadIsNoFullBudget(optimizer, browser);
     }
+  }
+
+  private static int ask(OptimizerService optimizer, String load, int running) throws IOException {
+    String request =
+        """
+        {"check": {"name": "load", "source": "prometheus", "load": "%s", "group": "proxied"},
+         "current_replicas": %d, "min_replicas": 1, "max_replicas": 9,
+         "overrides": {"service_level": 99.9, "requests_per_second_per_replica": 200}}
+        """;
+    return Http.postJson(
+            optimizer.address() + "/optimize", ConsoleStage.TOKEN, request.formatted(load, running))
+        .statusCode();
+  }
+
+  private static void open(String place, OptimizerService optimizer, Browser browser) {
+    browser.open(
+        "%s/#/%s?token=%s".formatted(optimizer.address(), place, ConsoleStage.TOKEN), 1280, 1700);
+    browser.awaitText("#status", "Live");
+  }
+
+  /**
+   * The first estimate is the load of the one replica that the request counts, up to the configured
+   * rate.
+   */
+  private static void aConfiguredCapacityIsNotShownAsServed(
+      OptimizerService optimizer, Browser browser) throws IOException {
+    assertThat(ask(optimizer, "traefik:shop", 1)).isEqualTo(200);
+    assertThat(ask(optimizer, "traefik:blog", 2)).isEqualTo(200);
+    for (String app : List.of("shop", "blog")) {
+      open("proxied/" + app, optimizer, browser);
+      assertThat(browser.text("#capacity"))
+          .contains("What one replica serves")
+          .doesNotContain("Learned", "were served well");
+    }
+  }
+
+  private static void aMistypedLoadIsNoMissingSlo(OptimizerService optimizer, Browser browser)
+      throws IOException {
+    assertThat(ask(optimizer, "nginx:nosuch", 2)).isEqualTo(503);
+
+    open("proxied/nosuch", optimizer, browser);
+
+    assertThat(browser.text("#answers")).contains("Check the load");
+    assertThat(browser.text("main")).doesNotContain("service_level", "No SLO");
+    browser.picture("mistyped-load");
+  }
+
+  private static void aWeekThatCannotBeReadIsNoFullBudget(
+      OptimizerService optimizer, Browser browser) {
+    open("", optimizer, browser);
+    browser.awaitText("tr:has(a[href*=unread])", "the last week cannot be read");
+    open("proxied/unread", optimizer, browser);
+    browser.awaitText("#answers", "The last week cannot be read");
+  }
+
+  private static void writeProxied(PrometheusServer prometheus) throws Exception {
+    SampleWriter writer = new SampleWriter(prometheus.address());
+    long first = Instant.now().getEpochSecond() - 1200;
+    for (String service : List.of("shop", "blog", "unread")) {
+      String labels = "service=%s,code=200,protocol=http,job=traefik,instance=a".formatted(service);
+      Map.of(
+              "requests_total",
+              320.0,
+              "request_duration_seconds_count",
+              320.0,
+              "request_duration_seconds_sum",
+              16.0)
+          .forEach((name, perSecond) -> {
+            SampleWriter.Series series = writer.series("traefik_service_" + name, labels);
+            for (int second = 0; second < 2400; second += 15) {
+              series.add(first + second, perSecond * second);
+            }
+          });
+    }
+    writer.write();
   }
 
   private static String plan(String app, OptimizerService optimizer) {

@@ -2,6 +2,7 @@
 
 const STORED_TOKEN = 'productify.token';
 const PATIENCE_MILLIS = 10_000;
+const SLOW_MILLIS = 60_000;
 const FILE_MILLIS = 300_000;
 
 /** A request without a usable answer. Status 0: the optimizer could not be reached. */
@@ -32,24 +33,31 @@ export const pathOf = ({ group, app }) => `/${encodeURIComponent(group || '-')}/
 
 export const get = (path, query = {}) => request('GET', withQuery(path, query));
 
+/** For an answer that Prometheus or the decision log may need a minute for. */
+export const getSlowly = (path, query = {}) => request('GET', withQuery(path, query), undefined, { millis: SLOW_MILLIS });
+
 export const post = (path, query, body) => request('POST', withQuery(path, query), body);
 
 /** Returns a file, which may take minutes to make. */
-export const download = (path, query) => request('GET', withQuery(path, query), undefined, true);
+export const download = (path, query) => request('GET', withQuery(path, query), undefined, { millis: FILE_MILLIS, isFile: true });
 
 function withQuery(path, query) {
   const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== null);
   return given.length === 0 ? path : `${path}?${new URLSearchParams(given)}`;
 }
 
-async function request(method, path, body, isFile = false) {
+async function request(method, path, body, { millis = PATIENCE_MILLIS, isFile = false } = {}) {
+  // No header can hold such a token.
+  if (/[^\x20-\xff]/.test(token.get())) {
+    throw new ApiError(401, {});
+  }
   let answer;
   try {
     answer = await fetch(path, {
       method,
       headers: { Authorization: `Bearer ${token.get()}`, ...(body && { 'Content-Type': 'application/json' }) },
       body: body && JSON.stringify(body),
-      signal: AbortSignal.timeout(isFile ? FILE_MILLIS : PATIENCE_MILLIS),
+      signal: AbortSignal.timeout(millis),
     });
   } catch {
     throw new ApiError(0, {});

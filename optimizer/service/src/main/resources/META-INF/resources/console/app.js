@@ -3,7 +3,7 @@
 
 import * as api from './api.js';
 import * as application from './application.js';
-import { clock, element, html, render, seconds } from './format.js';
+import { chooseZone, clock, element, html, render, seconds, zoneName } from './format.js';
 import * as overview from './overview.js';
 import { nameOf } from './words.js';
 
@@ -72,7 +72,8 @@ async function refresh() {
 }
 
 function show(answer) {
-  answered = clock(seconds(answer.as_of));
+  chooseZone(answer.timezone);
+  answered = `${clock(seconds(answer.as_of))} ${zoneName()}`;
   say(`Live, ${answered}`);
   document.title = `${(answer.summary && nameOf(answer.summary)) ??  'Applications'} – Productify Autoscaler`;
   if (answer.summary) {
@@ -103,17 +104,30 @@ function explain(problem) {
 function askForToken(reason) {
   element('token-problem').textContent = reason;
   element('token-problem').hidden = !reason;
+  element('sign-out').hidden = !api.token.get();
   if (!element('token-dialog').open) {
     element('token-dialog').showModal();
   }
 }
 
-element('token-form').addEventListener('submit', () => {
+element('token-form').addEventListener('submit', (event) => {
+  // The form would close the dialog only after a refusal has opened it again.
+  event.preventDefault();
+  element('token-dialog').close();
   api.token.set(element('token').value);
   element('token').value = '';
   refresh();
 });
 element('token-button').addEventListener('click', () => askForToken(''));
+element('token-cancel').addEventListener('click', () => {
+  element('token').value = '';
+  element('token-dialog').close();
+});
+element('sign-out').addEventListener('click', () => {
+  api.token.set('');
+  // That also drops all that the page has read.
+  location.reload();
+});
 window.addEventListener('hashchange', async () => {
   await refresh();
   main.focus();

@@ -3,12 +3,11 @@
 import * as api from './api.js';
 import * as assist from './assist.js';
 import * as capacity from './capacity.js';
-import * as chart from './chart.js';
 import * as cpu from './cpu.js';
-import * as decisions from './decisions.js';
 import { bar, chooseUnit, counted, duration, element, figure, html, level, number, onButton, percent, rate, rateUnit, render, seconds, unit } from './format.js';
 import * as model from './model.js';
 import * as observation from './observation.js';
+import * as picture from './picture.js';
 import * as queue from './queue.js';
 import * as recording from './recording.js';
 import * as week from './week.js';
@@ -25,9 +24,6 @@ const WORDS = {
 };
 
 let page;
-let scene;
-let chosenHours;
-let cursor;
 
 export const read = (application) => api.get(`/applications${api.pathOf(application)}`);
 
@@ -55,13 +51,12 @@ export function show(newest) {
     render('recorded', '');
   }
   whatIf.follow(page, another);
-  decisions.follow(page, another).then(draw);
-  draw();
+  picture.follow(page, another);
 }
 
 function showEvidence() {
   const read = week.follow(page.summary, showEvidence);
-  render('answers', words.answers(page, read.week).map(figure));
+  render('answers', words.answers(page, read).map(figure));
   render('week', week.card(read, page.summary.service_level?.promised));
 }
 
@@ -78,22 +73,10 @@ function replicaCard(shown) {
   return shown.queue ? queue.card(shown) : capacity.card(shown.capacity, shown.summary.service_level?.promised, shown.timed);
 }
 
-function draw() {
-  const width = element('chart').clientWidth;
-  if (!page?.summary.past || width === 0) {
-    return;
-  }
-  const { ahead, past } = page.summary;
-  // A plan of ten minutes would be too narrow beside three hours.
-  const hours = chosenHours ?? (ahead && ahead.replicas.length * ahead.step_seconds < HOUR / 3 ? 1 : 3);
-  scene = chart.sceneOf({ ...page.summary, past: decisions.completed(past) }, seconds(page.as_of), hours * HOUR, whatIf.plan());
-  const step = scene.steps.find(({ from }) => from === cursor);
-  render('ranges', [1, 3, 24].map((range) => html`<button id="range-${range}" type="button" value="${range}" aria-pressed="${range === hours}">${range} h</button>`));
-  render('chart', chart.large(scene, page.events, width, step));
-  render('readout', step ? chart.readout(step) : '');
-}
-
 function budget({ summary: { service_level: promise }, unserved_by_day: days, planned_at: planned, rate_limited: limited, blind_spots: blind }) {
+  if (!promise && !words.hasNoSlo(page)) {
+    return html`<p class="value">Not known</p><p>${words.NO_LOAD}</p>`;
+  }
   if (!promise) {
     return html`<p class="value">No SLO</p><p>With <code>service_level = 99.9</code> in the policy, the fewest replicas run that serve 99.9 % of the load.</p>`;
   }
@@ -147,28 +130,8 @@ function accuracy() {
     ${covered === null ? '' : html`<p>The load stayed below the top of the likely range ${percent(covered)} of the time. The aim is ${percent(page.accuracy.band_wanted)}.</p>`}`;
 }
 
-function point(step) {
-  cursor = step?.from;
-  draw();
-}
-
 export function listen() {
-  const plot = element('chart');
-  new ResizeObserver(draw).observe(plot);
-  plot.addEventListener('pointermove', ({ clientX }) => point(chart.stepAt(scene, plot.clientWidth, clientX - plot.getBoundingClientRect().left)));
-  plot.addEventListener('pointerleave', () => point());
-  plot.addEventListener('keydown', ({ key }) => {
-    const move = { ArrowLeft: -1, ArrowRight: 1 }[key];
-    const at = scene.steps.findIndex(({ from }) => from === cursor);
-    if (move) {
-      point(scene.steps[(at < 0 ? scene.past.length : at) + move]);
-    }
-  });
-  onButton('ranges', (hours) => {
-    chosenHours = Number(hours);
-    draw();
-  });
-  onButton('answers', (needed) => whatIf.tryMaximum(Number(needed)));
+  onButton('answers', (value) => (value === 'failures' ? picture.findFailures() : whatIf.tryMaximum(Number(value))));
   onButton('recording', (names) => recording.download(page.summary, names === 'replaced'));
-  whatIf.listen(draw);
+  picture.listen();
 }

@@ -1,7 +1,7 @@
 // What one replica serves: response time and bad requests by its rate, with the capacity as a line.
 // @ts-check
 
-import { clock, html, number, percent, rate, seconds } from './format.js';
+import { clock, dayAndClock, html, number, percent, rate, seconds } from './format.js';
 
 /**
  * @typedef {{ requests_per_second: number, requests: number, bad_share: number, response_ms: number | null }} Point
@@ -19,6 +19,10 @@ const BASIS = {
   limit: 'Learned. At higher rates requests have waited or failed.',
 };
 
+const ASSUMED = 'An estimate from the history, or from the first load that was read. No replica has been seen to serve that rate since.';
+
+/** A point within this factor of a rate shows that it was served. */
+const NEAR = 1.1;
 const TOP = 12;
 const BOTTOM = 112;
 /** The scale of bad shares is logarithmic, from this one to all requests. */
@@ -29,7 +33,7 @@ const LEAST_SHARE = 1e-5;
  * @param {Capacity} capacity
  * @param {string} title
  * @param {(point: Point) => [number, string, string] | null} read the height from 0 to 1, the text and the class of a point
- * @param {[number, string][]} marks the height and the text of each line across
+ * @param {[number, string][]} marks the height and the text of each line across, the highest first
  */
 function plot({ requests_per_second: capacity, points }, title, read, marks) {
   const rates = [capacity, ...points.map((point) => point.requests_per_second)];
@@ -42,11 +46,11 @@ function plot({ requests_per_second: capacity, points }, title, read, marks) {
     return value ? html`<circle class="${value[2]}" cx="${x(point.requests_per_second)}" cy="${y(value[0])}" r="3.5">
       <title>${rate(point.requests_per_second)}: ${value[1]}, of ${number(point.requests)} requests</title></circle>` : '';
   });
-  return html`<figure><figcaption class="quiet">${title}</figcaption><svg class="plot" width="100%" height="134" role="img" aria-label="${title}">
+  return html`<figure><figcaption class="quiet">${title}. Dotted: ${marks.map(([, text]) => text).join(', ')}</figcaption><svg class="plot" width="100%" height="134" role="img" aria-label="${title}">
     <line class="grid" x2="100%" y1="${BOTTOM}" y2="${BOTTOM}"/>
-    ${marks.map(([height, text]) => html`<line class="event" x2="100%" y1="${y(height)}" y2="${y(height)}"/><text y="${y(height) - 3}">${text}</text>`)}
+    ${marks.map(([height]) => html`<line class="event" x2="100%" y1="${y(height)}" y2="${y(height)}"/>`)}
     <line class="load" x1="${x(capacity)}" x2="${x(capacity)}" y1="${TOP}" y2="${BOTTOM}"/>${dots}
-    <text y="130">${number(low)}</text><text class="title" x="${x(capacity)}" y="130" text-anchor="middle">${number(capacity)}</text></svg></figure>`;
+    <text y="130">${capacity - low > (high - low) / 6 ? number(low) : ''}</text><text class="title" x="${x(capacity)}" y="130" text-anchor="middle">${number(capacity)}</text></svg></figure>`;
 }
 
 /**
@@ -73,21 +77,24 @@ export function card(capacity, promised, timed) {
     return '';
   }
   const { drop, evidence, points } = capacity;
-  const estimated = capacity.basis !== 'typed' && capacity.basis !== 'measured' && capacity.requests_per_second > evidence.proven_requests_per_second;
   const allowed = 1 - promised / 100;
+  // The proven rate begins as an assumption, and only the points are measured.
+  const seen = points.some((point) => NEAR * point.requests_per_second >= evidence.proven_requests_per_second);
+  const assumed = capacity.basis === 'lower_bound' && !seen;
+  const estimated = assumed || (capacity.basis !== 'typed' && capacity.basis !== 'measured' && capacity.requests_per_second > evidence.proven_requests_per_second);
   const height = (/** @type {number} */ share) => 1 - Math.log(Math.max(LEAST_SHARE, share)) / Math.log(LEAST_SHARE);
   // Far slower responses stay at the top, so that the bend remains visible.
   const top = Math.min(2 * evidence.knee_ms, Math.max(1.2 * evidence.knee_ms, ...points.map((point) => point.response_ms ?? 0)));
   return html`<h2>What one replica serves</h2><p class="value">${rate(capacity.requests_per_second)}${estimated ? ' (estimate)' : ''}</p>
-    <p>${BASIS[capacity.basis]} ${drop ? `It was ${number(drop.before)} until ${drop.release ? 'the release at ' : ''}${clock(seconds(drop.at))}.` : ''}</p>
+    <p>${assumed ? ASSUMED : BASIS[capacity.basis]} ${drop ? `It was ${number(drop.before)} until ${drop.release ? 'the release at ' : ''}${clock(seconds(drop.at))}.` : ''}</p>
     ${utilization(capacity)}
-    <p ${capacity.basis === 'typed' || capacity.basis === 'guess' ? 'hidden' : ''}>${rate(evidence.proven_requests_per_second)} were served well since ${new Date(evidence.since).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' })}
-      ${clock(seconds(evidence.since))}${timed ? `: ${number(evidence.concurrency_limit)} requests in progress, each of ${number(evidence.unloaded_ms)} ms without waiting` : ''}.</p>
+    <p ${capacity.basis === 'typed' || capacity.basis === 'guess' || !seen ? 'hidden' : ''}>${rate(evidence.proven_requests_per_second)} were served well since
+      ${dayAndClock(seconds(evidence.since))}${timed ? `: ${number(evidence.concurrency_limit)} requests in progress, each of ${number(evidence.unloaded_ms)} ms without waiting` : ''}.</p>
     <div class="two" ${points.length > 0 ? '' : 'hidden'}>${!timed ? '' : plot(capacity, 'Mean response time, by requests/s of one replica',
       ({ response_ms: ms }) => (ms === null ? null : [Math.min(1, ms / top), `${number(ms)} ms`, ms > evidence.knee_ms ? 'short' : 'day']),
-      [[evidence.unloaded_ms / top, `unloaded: ${number(evidence.unloaded_ms)} ms`], [evidence.knee_ms / top, `knee: ${number(evidence.knee_ms)} ms`]])}
+      [[evidence.knee_ms / top, `knee at ${number(evidence.knee_ms)} ms`], [evidence.unloaded_ms / top, `unloaded at ${number(evidence.unloaded_ms)} ms`]])}
     ${plot(capacity, 'Bad requests, by requests/s of one replica',
-      ({ bad_share: share }) => [height(share), `${percent(share)} bad`, share > allowed ? 'short' : 'day'], [[height(allowed), `SLO: ${percent(allowed)}`]])}</div>`;
+      ({ bad_share: share }) => [height(share), `${percent(share)} bad`, share > allowed ? 'short' : 'day'], [[height(allowed), `SLO at ${percent(allowed)}`]])}</div>`;
 }
 
 /**

@@ -1,92 +1,76 @@
-// The decisions of the last three hours, from the decision log. A slow log delays nothing else on the page.
+// The decisions of a span of time, from the decision log.
 
-import * as api from './api.js';
-import { clock, counted, duration, html, render, seconds } from './format.js';
-import { decided, details } from './words.js';
+import { clock, counted, dayAndClock, duration, html, percent, seconds } from './format.js';
+import { failures, MARKS } from './history.js';
+import { decided, details, failing } from './words.js';
 
-const BACK_SECONDS = 3 * 3600;
-/** An outcome comes up to two minutes after its decision, so the newest part is read again. */
-const AGAIN_SECONDS = 180;
 const MOST_LINES = 30;
+const MOST_FAILURES = 3;
 
-/** The known decisions of the shown application, by id. */
-let known = new Map();
-
-const oldestFirst = () => [...known.values()].sort((one, other) => one.at - other.at);
-
-export async function follow({ summary: { group, app }, as_of: now, events }, another) {
-  if (another) {
-    known = new Map();
-    render('decisions', '');
-  }
-  const mine = known;
-  const since = seconds(now) - BACK_SECONDS;
-  const from = Math.max(since, (oldestFirst().at(-1)?.at ?? 0) - AGAIN_SECONDS);
-  let note = '';
-  try {
-    const { decisions } = await api.get('/decisions', { group, app, limit: 1000, from: new Date(1000 * from).toISOString() });
-    decisions.forEach((decision) => mine.set(decision.decision_id, { ...decision, at: seconds(decision.time) }));
-  } catch (problem) {
-    note = html`<p class="warn">The decision log cannot be read: ${problem.message}.</p>`;
-  }
-  if (mine !== known) {
-    return;
-  }
-  oldestFirst().filter(({ at }) => at < since).forEach((old) => known.delete(old.decision_id));
-  const lines = [...groups().map(groupLine), ...events.map(eventLine)].filter(({ at }) => at >= since).sort((one, other) => other.at - one.at);
-  render('decisions', html`<h2>Decisions <small>${lines.length > MOST_LINES ? `the newest ${MOST_LINES} changes` : 'last 3 hours'}</small></h2>${note}
-    <ol>${lines.slice(0, MOST_LINES).map(({ markup }) => html`<li>${markup}</li>`)}</ol>`);
+/** The decisions in the range of the chart. */
+export function ofTheRange(page, read, { from, to }) {
+  const worst = failures(read.history, page.summary.service_level?.promised).slice(0, MOST_FAILURES);
+  const lines = linesOf(page, read, { from, to, prefix: 'decision' });
+  const earlier = lines.slice(MOST_LINES);
+  return html`<h2>Decisions <small>${dayAndClock(from)} to ${dayAndClock(to)}</small></h2>
+    ${worst.map((failure) => html`<p><span class="bad">${failed(failure)}</span>
+      <button id="failed-${failure.from}" type="button" value="${(failure.from + failure.to) / 2}">Show these decisions</button></p>`)}
+    ${absence(read, lines)}<ol>${lines.slice(0, MOST_LINES)}</ol>
+    ${earlier.length > 0 ? html`<details id="earlier"><summary id="earlier-line">${counted(earlier.length, 'earlier line')}</summary><ol>${earlier}</ol></details>` : ''}
+    ${read.history?.periods_cut ? html`<p class="quiet">Choose a time in the chart for decisions before these.</p>` : ''}`;
 }
 
-/** In observe mode the count stays, whatever was planned. */
-const countOf = ({ answer, counts, engine }) => (engine.mode === 'observe' ? counts.current : answer?.planned[0] ?? counts.current);
+/** The hour around a chosen time. The decision that was in force then is open. */
+export function ofTheHour(page, read, { from, to }) {
+  const lines = linesOf(page, read, { from, to, prefix: 'chosen', open: (from + to) / 2 });
+  const worst = failures(read.history, page.summary.service_level?.promised).slice(0, MOST_FAILURES);
+  return html`<div class="tools"><h2>What happened from ${dayAndClock(from)} to ${clock(to)}</h2>
+      <button id="hour-before" type="button" value="${from - (to - from) / 2}">Hour before</button>
+      <button id="hour-after" type="button" value="${to + (to - from) / 2}" ${to < seconds(page.as_of) ? '' : 'disabled'}>Hour after</button>
+      <button id="close-hour" type="button" value="">Close</button></div>
+    <div>${worst.map((failure) => html`<p class="bad">${failed(failure)}</p>`)}
+      ${read.history?.marks.map((mark) => html`<p>${clock(seconds(mark.from))} to ${clock(seconds(mark.to))}: ${MARKS[mark.kind][1]}.</p>`)}</div>
+    ${absence(read, lines)}<ol>${lines}</ol>`;
+}
 
-/** In observe mode, the recommendation that a short reason begins with. */
-const changeOf = ({ engine, short_reason: brief }) => (engine.mode === 'observe' ? brief.split(':')[0] : '');
+const failed = ({ from, to, requests, failed: bad }) => `${dayAndClock(from)} to ${clock(to)}: ${percent(bad / requests)} ${failing()}.`;
 
-/** Joins decisions in a row that have the same count, and the same error if any. */
-function groups() {
-  const all = [];
-  for (const decision of oldestFirst()) {
-    const last = all.at(-1);
-    if (last) {
-      last.until = decision.at;
-    }
-    if (last && countOf(last.first) === countOf(decision) && last.first.error === decision.error && changeOf(last.first) === changeOf(decision)) {
-      last.size += 1;
-    } else {
-      all.push({ first: decision, until: decision.at, size: 1 });
-    }
+function absence({ history, problem }, lines) {
+  if (problem) {
+    return html`<p class="warn">The decision log cannot be read: ${problem.message}.</p>`;
   }
-  return all;
+  return history && lines.length > 0 ? '' : html`<p class="quiet">${history ? 'The log has no decision of this time.' : 'Reading the decision log …'}</p>`;
+}
+
+function linesOf({ events }, { history }, span) {
+  if (!history) {
+    return [];
+  }
+  const time = span.to - span.from > 3 * 3600 ? dayAndClock : clock;
+  const open = history.periods.find(({ first }) => seconds(first.time) <= span.open);
+  const lines = [
+    ...history.periods.map((period) => [period.first.time, periodLine(period, span.prefix, time, period === open)]),
+    ...events.filter(({ at }) => seconds(at) >= span.from && seconds(at) <= span.to)
+      .map(({ at, text }) => [at, html`<p class="line calm"><time>${time(seconds(at))}</time><b aria-hidden="true">◆</b><span>${text}</span></p>`]),
+  ];
+  return lines.sort(([one], [other]) => seconds(other) - seconds(one)).map(([, markup]) => html`<li>${markup}</li>`);
+}
+
+/** In observe mode the count stays, whatever was planned. An event has no count. */
+function change({ answer, error, counts: { current } }) {
+  const to = answer?.desired ?? current;
+  return answer || error ? html`<b class="${to > current ? 'accent' : ''}">${current === to ? to : `${current} → ${to}`}</b>` : html`<b aria-hidden="true">◆</b>`;
 }
 
 const shortfall = (outcome) => (outcome && outcome.result !== 'done'
   ? html` <b class="warn">${outcome.result}: ${outcome.after} running. ${outcome.error}</b>`
   : '');
 
-function groupLine({ first, until, size }) {
-  const [from, to] = [first.counts.current, countOf(first)];
-  const markup = html`<details id="decision-${first.decision_id}"><summary id="line-${first.decision_id}" class="line"><time>${clock(first.at)}</time>
-    <b class="${to > from ? 'accent' : ''}">${from === to ? to : `${from} → ${to}`}</b><span>${decided(first)}${shortfall(first.outcome)}</span>
-    <small>for ${duration(until - first.at)}, ${counted(size, 'decision')}</small></summary>
+function periodLine({ first, until, decisions }, prefix, time, open) {
+  const id = `${prefix}-${first.decision_id}`;
+  const at = seconds(first.time);
+  return html`<details id="${id}" ${open ? 'open' : ''}><summary id="line-${id}" class="line"><time>${time(at)}</time>
+    ${change(first)}<span>${decided(first)}${shortfall(first.outcome)}</span>
+    <small>for ${duration(seconds(until) - at)}, ${counted(decisions, 'decision')}</small></summary>
     <div class="quiet">${details([...first.reason_details, { label: 'Decision', text: `${first.decision_id}, of the check ${first.check.name}` }])}</div></details>`;
-  return { at: first.at, markup };
-}
-
-const eventLine = ({ at, text }) => ({
-  at: seconds(at),
-  markup: html`<p class="line calm"><time>${clock(seconds(at))}</time><b aria-hidden="true">◆</b><span>${text}</span></p>`,
-});
-
-/** Adds the counts of the log to a past: the optimizer forgets its own at a restart. */
-export function completed(past) {
-  const replicas = [...past.replicas];
-  for (const { at, counts } of known.values()) {
-    const step = Math.floor((at - seconds(past.from)) / past.step_seconds);
-    if (replicas[step] === null) {
-      replicas[step] = counts.current;
-    }
-  }
-  return { ...past, replicas };
 }

@@ -45,7 +45,32 @@ export function onButton(id, action) {
 
 export const seconds = (time) => Date.parse(time) / 1000;
 
-export const clock = (at) => new Date(at * 1000).toLocaleTimeString('en-GB', { hour: '2-digit', minute: '2-digit' });
+/** The time zone of the page; undefined for that of the browser. */
+let timeZone;
+
+/** The page of an application has the zone of the times in its reasons. */
+export function chooseZone(wanted) {
+  try {
+    timeZone = wanted && new Intl.DateTimeFormat('en', { timeZone: wanted }).resolvedOptions().timeZone;
+  } catch {
+    timeZone = undefined;
+  }
+}
+
+/** Formats a time in the zone of the page. */
+export const inZone = (at, parts) => new Date(at * 1000).toLocaleString('en-GB', { timeZone, ...parts });
+
+export const clock = (at) => inZone(at, { hour: '2-digit', minute: '2-digit' });
+
+export const dayAndClock = (at) => `${inZone(at, { day: 'numeric', month: 'short' })} ${clock(at)}`;
+
+/** The seconds by which the zone of the page is ahead of UTC. */
+export function zoneOffset(at) {
+  const [, sign, hours, minutes] = inZone(at, { timeZoneName: 'longOffset' }).match(/([+-])(\d\d):(\d\d)$/) ?? [];
+  return sign ? Number(`${sign}60`) * (60 * Number(hours) + Number(minutes)) : 0;
+}
+
+export const zoneName = () => timeZone ?? new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
 export const number = (value) => value.toLocaleString('en', { maximumSignificantDigits: 3, notation: value < 1e5 ? 'standard' : 'compact' });
 

@@ -1,7 +1,7 @@
 // In observe mode: the recommended count beside the real one, and the replica-hours of both.
 // @ts-check
 
-import { figure, html, number, percent } from './format.js';
+import { figure, html, inZone, number, percent, seconds } from './format.js';
 
 /** @typedef {{ since: string, replica_hours: number, recommended_replica_hours: number }} Observation */
 
@@ -10,7 +10,7 @@ import { figure, html, number, percent } from './format.js';
  * @returns {[string, string, string, string][]}
  */
 function hours({ since, replica_hours: actual, recommended_replica_hours: recommended }) {
-  const began = new Date(since).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+  const began = inZone(seconds(since), { dateStyle: 'medium', timeStyle: 'short' });
   const saved = actual > 0 ? 1 - recommended / actual : 0;
   const difference = Math.abs(saved) < 0.005 ? 'as many' : `${percent(Math.abs(saved))} ${saved > 0 ? 'fewer' : 'more'}`;
   return [

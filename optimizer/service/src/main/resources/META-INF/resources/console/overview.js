@@ -71,14 +71,18 @@ const inTrouble = ({ by_status: count }) => count.short + count.holding;
 
 function headline(totals) {
   const all = counted(totals.applications, 'application');
-  if (totals.not_asked > 0) {
+  if (totals.not_asked > 0 && totals.not_asked === inTrouble(totals)) {
     return `${whole(totals.not_asked)} of ${all} ${totals.not_asked === 1 ? 'is' : 'are'} not evaluated any more: check the agent.`;
   }
   if (inTrouble(totals) > 0) {
-    return `${whole(inTrouble(totals))} of ${all} need${inTrouble(totals) === 1 ? 's' : ''} you.`;
+    const unasked = totals.not_asked > 0 ? `, and ${whole(totals.not_asked)} of them ${totals.not_asked === 1 ? 'is' : 'are'} not evaluated any more` : '';
+    return `${whole(inTrouble(totals))} of ${all} need${inTrouble(totals) === 1 ? 's' : ''} you${unasked}.`;
   }
   if (totals.broken_promises > 0) {
     return `${all}, ${whole(totals.broken_promises)} ${totals.covered_seconds < DAY_SECONDS ? 'over the error budget so far' : 'below the SLO'}.`;
+  }
+  if (totals.paused > 0) {
+    return `${all}, ${whole(totals.paused)} paused.`;
   }
   return totals.not_scaled === totals.applications ? `${all}, and no count is set from here.` : `${all}, and nothing to do.`;
 }
@@ -89,7 +93,7 @@ const figures = (totals) => [
   totals.served === null
     ? ['Load served', '–', 'not known yet']
     : ['Load served', level(totals.served), `${totals.estimated > 0 ? `estimated for ${counted(totals.estimated, 'application')}` : 'measured'}${totals.covered_seconds === null ? '' : `, in at least ${covered(totals)}`}; ${counted(totals.broken_promises, 'error budget')} used up`],
-  ['Replicas', change(totals.replicas_now, totals.replicas_next), totals.not_scaled > 0 ? `${counted(totals.not_scaled, 'application')} only observed or assisted` : 'now, and planned'],
+  ['Replicas', change(totals.replicas_now, totals.replicas_next), `${totals.not_scaled > 0 ? `${counted(totals.not_scaled, 'application')} only observed or assisted` : 'now, and planned'}${totals.paused > 0 ? `; ${counted(totals.paused, 'application')} paused` : ''}`],
   totals.saved === null ? ['Saved', '–', 'known after an hour of scaling'] : ['Saved', percent(totals.saved), 'of replica-hours, against fixed counts'],
 ];
 
@@ -99,9 +103,10 @@ function filters(totals) {
     <button id="filter-${key}" type="button" value="${key}" aria-pressed="${key === status}">${word} <span class="calm">${whole(count)}</span></button>`);
 }
 
-function budget({ service_level: promise, good_last_week: good }) {
+function budget(summary) {
+  const { service_level: promise, good_last_week: good } = summary;
   if (!promise) {
-    return html`<small>no SLO</small>`;
+    return html`<small>${summary.past ? 'no SLO' : 'not known'}</small>`;
   }
   if (promise.served === undefined) {
     return html`<small>not known</small>`;
@@ -110,6 +115,9 @@ function budget({ service_level: promise, good_last_week: good }) {
     return html`${bar(0, 'warn')} <span class="bad">used up</span><small>${level(good)} good in the last week</small>`;
   }
   const left = promise.error_budget_left;
+  if (left > 0 && !isWhole(promise) && good === undefined && week.isUnreadable(summary)) {
+    return html`<span class="warn">not known</span><small>the last week cannot be read; ${level(promise.served)} good in ${covered(promise)}</small>`;
+  }
   const kept = isWhole(promise) || good >= promise.promised ? 'good' : 'calm';
   return html`${bar(left, left < 0.25 ? 'warn' : kept)} ${left > 0 ? percent(left) : html`<span class="bad">used up</span>`}
     <small>${level(promise.served)} ${promise.measured ? 'good' : 'served (estimated)'} in ${covered(promise)}${promise.counted_inside ? ', counted inside the replicas' : ''}</small>`;
@@ -127,10 +135,10 @@ function counts({ replicas, mode }) {
 function row(summary, now) {
   return html`<tr>
     <th scope="row"><a id="to${api.pathOf(summary)}" href="#${api.pathOf(summary)}">${nameOf(summary)}</a><small>${placeOf(summary)}</small></th>
-    <td>${badge(summary)}<small>${TROUBLE[summary.trouble]?.[0] ?? (brokenLastWeek(summary.service_level, { good: summary.good_last_week }) ? html`<span class="bad">SLO missed</span>` : '')}</small></td>
+    <td>${badge(summary)}<small>${TROUBLE[summary.trouble]?.[0] ?? (brokenLastWeek(summary.service_level, { good: summary.good_last_week }) ? html`<span class="bad">SLO missed</span>` : '')}</small><small>${summary.paused?.text}</small></td>
     <td class="count">${counts(summary)}</td>
     <td class="spark">${chart.small(chart.sceneOf(summary, now, BACK_SECONDS))}</td>
-    <td class="wide">${budget(summary)}</td>
+    <td class="wide budget">${budget(summary)}</td>
     <td class="wide">${summary.saved === null ? '–' : percent(summary.saved)}</td></tr>`;
 }
 

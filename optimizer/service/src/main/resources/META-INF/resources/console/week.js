@@ -2,7 +2,7 @@
 // @ts-check
 
 import * as api from './api.js';
-import { duration, html, level, number, rateUnit, seconds } from './format.js';
+import { duration, html, inZone, level, number, rateUnit, seconds, zoneOffset } from './format.js';
 
 /** @typedef {(number | null)[]} Hours */
 /** @typedef {{ from: string, step_seconds: number, known_hours: number, good: number | null, load: Hours, replicas: Hours, failed_share: Hours }} Week */
@@ -10,7 +10,7 @@ import { duration, html, level, number, rateUnit, seconds } from './format.js';
 
 /** A week costs Prometheus far more than a plan, and changes slowly. */
 const AGAIN_MILLIS = 1_800_000;
-const RETRY_MILLIS = 300_000;
+const RETRY_MILLIS = 60_000;
 const HEIGHT = 64;
 
 let path = '';
@@ -28,7 +28,7 @@ export function follow(application, changed) {
   if (wanted !== path || Date.now() - readAt > (newest.problem ? RETRY_MILLIS : AGAIN_MILLIS)) {
     newest = wanted === path ? newest : {};
     [path, readAt] = [wanted, Date.now()];
-    api.get(wanted).then((week) => ({ week }), (problem) => ({ problem })).then((read) => {
+    api.getSlowly(wanted).then((week) => ({ week }), (problem) => ({ problem })).then((read) => {
       if (wanted === path) {
         newest = read;
         changed();
@@ -38,8 +38,8 @@ export function follow(application, changed) {
   return newest;
 }
 
-/** @type {Map<string, number>} */
-const askedAt = new Map();
+/** @type {Map<string, { at: number, failed: boolean }>} */
+const asked = new Map();
 let reading = false;
 
 /**
@@ -47,14 +47,21 @@ let reading = false;
  * @param {{ group: string, app: string }[]} applications
  */
 export async function readNext(applications) {
-  const next = applications.map(api.pathOf).find((each) => Date.now() - (askedAt.get(each) ?? 0) > AGAIN_MILLIS);
+  const isDue = (/** @type {string} */ each) => Date.now() - (asked.get(each)?.at ?? 0) > (asked.get(each)?.failed ? RETRY_MILLIS : AGAIN_MILLIS);
+  const next = applications.map(api.pathOf).filter(isDue).sort((one, other) => (asked.get(one)?.at ?? 0) - (asked.get(other)?.at ?? 0))[0];
   if (next && !reading) {
     reading = true;
-    askedAt.set(next, Date.now());
-    await Promise.allSettled([api.get(`/applications${next}/week`)]);
+    const [{ status }] = await Promise.allSettled([api.getSlowly(`/applications${next}/week`)]);
+    asked.set(next, { at: Date.now(), failed: status === 'rejected' });
     reading = false;
   }
 }
+
+/**
+ * Tells whether the overview has failed to read the week of an application.
+ * @param {{ group: string, app: string }} application
+ */
+export const isUnreadable = (application) => asked.get(api.pathOf(application))?.failed === true;
 
 /**
  * @param {Week} week
@@ -65,10 +72,11 @@ export async function readNext(applications) {
 function bars({ from, step_seconds: step }, title, values, kind) {
   const top = Math.max(0, ...values.map((value) => value ?? 0));
   const width = 100 / values.length;
+  const offset = zoneOffset(seconds(from));
   const marks = values.map((value, hour) => {
-    const begin = new Date(1000 * (seconds(from) + hour * step));
-    const day = begin.getHours() === 0 && hour < values.length - 6
-      ? html`<text x="${hour * width}%" y="${HEIGHT + 14}">${begin.toLocaleDateString('en', { weekday: 'short' })}</text>`
+    const begin = seconds(from) + hour * step;
+    const day = (begin + offset) % 86_400 < step && hour < values.length - 6
+      ? html`<text x="${hour * width}%" y="${HEIGHT + 14}">${inZone(begin + 43_200, { weekday: 'short' })}</text>`
       : '';
     const height = value && HEIGHT * value / top;
     return html`${day}${height ? html`<rect class="${kind(hour)}" x="${hour * width}%" width="${0.85 * width}%" y="${HEIGHT - height}" height="${height}"/>` : ''}`;

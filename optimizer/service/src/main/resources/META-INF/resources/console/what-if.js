@@ -2,9 +2,10 @@
 
 import * as api from './api.js';
 import { duration, element, html, level, number, onButton, render } from './format.js';
-import { hasForecast, mostNeeded } from './words.js';
+import { hasForecast, knowsItsMaximum, mostNeeded } from './words.js';
 
 const MOVING_MILLIS = 150;
+const RESET = html`<button id="reset" type="button" value="reset">Reset</button>`;
 
 let page;
 let sliders = [];
@@ -20,18 +21,20 @@ export const plan = () => tried;
 /** About a hundred counts from 0 to the top. */
 const counts = (top) => Array.from({ length: 101 }, (_, i) => Math.round(i * top / 100));
 
+const noMaximum = () => (knowsItsMaximum(page) ? 'none' : 'not known');
+
 function slidersOf({ summary, request, startup_seconds: startup }) {
   const step = summary.ahead.step_seconds;
   const top = Math.min(100_000, Math.max(10, 2 * request.max_replicas, 2 * mostNeeded(summary), 2 * summary.replicas.now));
   const slider = (key, name, now, offered, text) => ({
     key, name, now, text, values: [...new Set([now, changed[key] ?? now, ...offered])].sort((one, other) => one - other),
   });
-  const delays = [0, 15, 30, 60, 120, 180, 300, 600].map((length) => Math.min(120, Math.ceil(length / step)));
+  const delays = [0, 15, 30, 60, 120, 180, 300, 600].map((length) => step * Math.min(120, Math.ceil(length / step)));
   return [
     slider('min', 'Minimum', request.min_replicas, counts(top), String),
-    slider('max', 'Maximum', request.max_replicas || Infinity, counts(top).filter(Boolean), (max) => (max < Infinity ? max : 'none')),
+    slider('max', 'Maximum', request.max_replicas || Infinity, counts(top).filter(Boolean), (max) => (max < Infinity ? max : noMaximum())),
     slider('service_level', 'Service level', summary.service_level?.promised ?? 0, [95, 99, 99.5, 99.9, 99.95, 99.99], (value) => (value ? level(value) : 'none')),
-    slider('override_startup_delay', 'Startup time', startup / step, delays, (steps) => duration(steps * step)),
+    slider('startup_delay', 'Startup time', startup, delays, duration),
   ];
 }
 
@@ -68,6 +71,9 @@ export function tryMaximum(max) {
   ask();
 }
 
+/** Writes seconds as a policy does. */
+const written = (length) => (length > 0 && length % 60 === 0 ? `${length / 60}m` : `${length}s`);
+
 function changedRequest() {
   const { request } = page;
   return {
@@ -79,12 +85,12 @@ function changedRequest() {
       min_replicas: changed.min ?? request.overrides.min_replicas,
       max_replicas: changed.max ?? request.overrides.max_replicas,
       service_level: changed.service_level ?? request.overrides.service_level,
-      startup_delay: changed.override_startup_delay ?? request.overrides.startup_delay,
+      startup_delay: 'startup_delay' in changed ? written(changed.startup_delay) : request.overrides.startup_delay,
     },
   };
 }
 
-const LABELS = { min: 'min_replicas', max: 'max_replicas', override_startup_delay: 'startup_delay' };
+const LABELS = { min: 'min_replicas', max: 'max_replicas' };
 
 const onSwarm = () => page.request.check.source === 'swarm';
 
@@ -93,9 +99,10 @@ const FIELDS = { min: 'minReplicas', max: 'maxReplicas', service_level: 'load.se
 const onKubernetes = () => page.request.check.source === 'kubernetes';
 
 /** @param {[string, string | number]} setting */
-function line([key, value]) {
+function line([key, given]) {
+  const value = key === 'startup_delay' ? written(given) : given;
   if (onKubernetes()) return `${FIELDS[key] ?? `load.parameters.${LABELS[key] ?? key}`}: ${value}`;
-  return onSwarm() ? `swarmctl.${LABELS[key] ?? key}: "${value}"` : `${key} = ${value}`;
+  return onSwarm() ? `swarmctl.${LABELS[key] ?? key}: "${value}"` : `${key} = ${JSON.stringify(value)}`;
 }
 
 const lines = () => Object.entries(changed).map(line).join('\n');
@@ -106,6 +113,18 @@ function place() {
   return onSwarm() ? 'For deploy.labels of the service' : `For the strategy block${limits}`;
 }
 
+/** Says what the figures of a plan do not show at a glance. */
+function verdict(ahead, steps) {
+  const { ahead: current, replicas, service_level: promise } = page.summary;
+  const promised = changed.service_level ?? promise?.promised;
+  const max = changed.max ?? replicas.max;
+  const needed = mostNeeded({ ahead });
+  const cause = max && needed > max ? `: the load needs ${needed} replicas, and the maximum is ${max}` : '';
+  const same = ahead.replicas.slice(0, steps).every((count, step) => count === current.replicas[step]);
+  return html`${!page.queue && ahead.served < promised ? html`<p class="bad">This plan misses the SLO of ${level(promised)}${cause}.</p>` : ''}
+    ${same ? html`<p>The plan stays the same. At this load the change is worth less than a replica, or a limit or a pause holds the count.</p>` : ''}`;
+}
+
 function result(ahead) {
   const current = page.summary.ahead;
   // Another startup time changes the length of the plan.
@@ -114,22 +133,28 @@ function result(ahead) {
   // The backlog of a queue takes the items above the capacity.
   const served = page.queue ? '' : `, ${level(ahead.served)} served (now ${level(current.served)})`;
   return html`<p><b class="tried">Next ${duration(steps * ahead.step_seconds)}:</b> ${hours(ahead)} replica-hours (now ${hours(current)})${served}.</p>
+    ${verdict(ahead, steps)}
     <p class="quiet">${place()}:</p><pre id="lines">${lines()}</pre>
-    <div><button id="copy" type="button" value="copy">Copy</button> <button id="reset" type="button" value="reset">Reset</button></div>`;
+    <div><button id="copy" type="button" value="copy">Copy</button> ${RESET}</div>`;
 }
+
+const notPlanned = (why) => html`<p class="bad">Not planned: ${why}.</p><div>${RESET}</div>`;
 
 async function ask() {
   const mine = ++turn;
   let ahead;
   let shown = html`<p class="quiet">${sliders.length > 0 ? 'Move a value, and the chart shows the plan for it. No count changes.' : 'This needs a forecast.'}</p>`;
-  if (Object.keys(changed).length > 0) {
+  const [min, max] = ['min', 'max'].map((key) => changed[key] ?? sliders.find((slider) => slider.key === key)?.now);
+  if (min > max) {
+    shown = notPlanned(`the minimum of ${min} is above the maximum of ${max}`);
+  } else if (Object.keys(changed).length > 0) {
     try {
       const answer = await api.post('/optimize', { dry_run: true }, changedRequest());
       ahead = hasForecast(answer) ? answer.ahead : undefined;
-      shown = ahead ? result(ahead) : html`<p class="bad">Not planned: ${answer.reason}</p>`;
+      shown = ahead ? result(ahead) : notPlanned(answer.reason);
     } catch (problem) {
       const mistakes = problem.violations?.map(({ field, message }) => `${field} ${message}`).join('; ');
-      shown = html`<p class="bad">Not planned: ${mistakes || problem.message}</p>`;
+      shown = notPlanned(mistakes || problem.message);
     }
   }
   if (mine === turn) {

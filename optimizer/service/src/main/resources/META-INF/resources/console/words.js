@@ -21,8 +21,10 @@ const MODE = {
   assist: ['Assisting', 'calm', '⊥'],
 };
 
-export function badge({ status, trouble, mode }) {
-  const [word, tone, sign] = (!trouble && MODE[mode]) || STATUS[status];
+const PAUSED = ['Paused', 'warn', '■'];
+
+export function badge({ status, trouble, mode, paused }) {
+  const [word, tone, sign] = (!trouble && (paused ? PAUSED : MODE[mode])) || STATUS[status];
   return html`<span class="badge ${tone}"><i aria-hidden="true">${sign}</i>${word}</span>`;
 }
 
@@ -35,6 +37,7 @@ export const TROUBLE = {
   metrics_missing: ['load not measured', 'the load is not measured', 'Bring the metrics back', 'Check Prometheus and the exporter. If the load rises, add replicas by hand.'],
   in_doubt: ['metrics incomplete', 'the metrics are incomplete', 'Check the metrics', 'The reason below names the missing part.'],
   no_plan: ['no plan', 'the newest request got no plan', 'Read the reason below', 'If the load rises, add replicas by hand.'],
+  refused: ['policy refused', 'its policy is refused', 'Correct the policy', 'Until then nothing scales it. If the load rises, add replicas by hand.'],
   not_asked: ['not evaluated', 'its policy is not evaluated any more', 'Check the agent', 'Is the agent, swarmctl or the controller running? Is the policy enabled, or does an update hang?'],
 };
 
@@ -50,7 +53,17 @@ export const hasForecast = ({ ahead }) => ahead?.load.length > 0;
 
 export const mostNeeded = ({ ahead }) => Math.max(0, ...ahead?.needed ?? []);
 
-const loadNow = ({ past }) => past?.load.findLast((load) => load !== null);
+const sentence = (text) => `${text[0].toUpperCase()}${text.slice(1)}.`;
+
+/** Every policy of Nomad has a maximum, so a request without one has not told it. */
+export const knowsItsMaximum = ({ summary, request }) => summary.replicas.max > 0 || ['swarm', 'kubernetes'].includes(request?.check.source);
+
+export const hasNoSlo = ({ summary, request }) => !summary.service_level && request && !request.overrides.service_level;
+
+export const NO_LOAD = 'It is judged once a plan has read the load.';
+
+/** What the counted share of a load is that spends the error budget. */
+export const failing = () => (unit === 'items' ? 'of the items were late' : 'of the requests failed');
 
 /** The step that the plan prepares for. */
 function decisive({ ahead, replicas }) {
@@ -58,13 +71,19 @@ function decisive({ ahead, replicas }) {
   const later = ahead.load.slice(first);
   const step = replicas.next > replicas.now ? first + later.indexOf(Math.max(...later)) : first;
   const needed = replicas.next < replicas.now ? ahead.needed[step] : mostNeeded({ ahead });
-  return { at: seconds(ahead.from) + step * ahead.step_seconds, load: ahead.load[step], high: ahead.high[step], needed };
+  return { at: seconds(ahead.from) + (step + 1) * ahead.step_seconds, load: ahead.load[step], high: ahead.high[step], needed };
 }
 
 /** The last sentence of a short reason, which says whether to act; none if all is in order. */
-const advice = (brief) => brief?.match(/\. ([A-Z][^.]*)$/)?.[1];
+const advice = (brief) => brief?.replace(/\. Scal[a-z-]+ is paused.*/, '').match(/\. ([A-Z][^.]*)$/)?.[1];
 
-export function headline({ summary, queue, measured_at: measured, short_reason: brief }) {
+export function headline(page) {
+  const said = situation(page);
+  const { paused } = page.summary;
+  return paused && !said.includes(' is paused') ? `${said} ${sentence(paused.text)}` : said;
+}
+
+function situation({ summary, queue, measured_at: measured, short_reason: brief, reason }) {
   const { trouble, status, replicas: { now, next, next_at: at, max } } = summary;
   const running = counted(now, 'replica');
   if (trouble === 'at_max' && mostNeeded(summary) > max) {
@@ -73,11 +92,14 @@ export function headline({ summary, queue, measured_at: measured, short_reason: 
   if (trouble === 'metrics_missing' && measured) {
     return `Holding ${running}: the load has not been measured since ${clock(seconds(measured))}.`;
   }
+  if (trouble === 'refused') {
+    return `Holding ${running}, because ${reason}.`;
+  }
   if (status === 'off') {
     return 'No replica is running, and none is planned.';
   }
   if (!trouble || (trouble === 'overloaded' && !queue && advice(brief))) {
-    return `${brief[0].toUpperCase()}${brief.slice(1)}.`;
+    return sentence(brief);
   }
   const change = summary.mode === 'serve' ? `${running} now, ${next} at ${clock(seconds(at))}` : `${running} now, ${next} recommended`;
   if (queue && trouble === 'overloaded') {
@@ -120,10 +142,14 @@ export function trust(page) {
   return far.share < 0.25 ? { answer: 'With care', grade: 'Fair', detail, tone: 'warn' } : { answer: 'No', grade: 'Poor', detail, tone: 'bad' };
 }
 
-function working({ summary: { status, trouble, mode }, observing, as_of: now, planned_at: planned, measured_at: measured }) {
+function working({ summary: { status, trouble, mode, paused }, observing, as_of: now, planned_at: planned, measured_at: measured }) {
   if (status === 'holding') {
     const effect = trouble === 'in_doubt' ? 'It adds replicas, but removes none.' : 'Your replicas stay as they are.';
-    return [trouble === 'not_asked' ? 'No' : 'Partly', effect, 'warn'];
+    return [trouble === 'not_asked' || trouble === 'refused' ? 'No' : 'Partly', effect, 'warn'];
+  }
+  if (paused) {
+    const still = paused.scale_up ? 'It still removes replicas.' : 'It still adds replicas.';
+    return ['It is paused', `${sentence(paused.text)} ${paused.scale_up && paused.scale_down ? '' : still}`, 'warn'];
   }
   if (observing) {
     return ['It observes', 'Plans are recorded, and change no count.', 'calm'];
@@ -157,17 +183,21 @@ export function served({ served: share, measured, lost, lost_after_scale_down_te
   return `${level(share)} good${timely}, ${inside ? INSIDE : `${percent(lost / 100)} lost for lack of replicas`}${own}`;
 }
 
-/** The time that a served share is known for. */
-export const covered = ({ covered_seconds: length }) => (length >= 2 * DAY_SECONDS ? counted(Math.floor(length / DAY_SECONDS), 'day') : duration(length));
+/** The time that a served share is known for, rounded down as in a reason. */
+export function covered({ covered_seconds: length }) {
+  const step = [3600, 60, 1].find((each) => length >= (each === 3600 ? 2 : 1) * each) ?? 1;
+  return length >= 2 * DAY_SECONDS ? counted(Math.floor(length / DAY_SECONDS), 'day') : duration(length - length % step);
+}
 
 export const isWhole = (promise) => promise.covered_seconds >= promise.window_days * DAY_SECONDS;
 
 /** Until its own share covers the window, the week in Prometheus says more. */
 export const brokenLastWeek = (promise, week) => promise && !isWhole(promise) && week?.good !== null && week?.good < promise.promised;
 
-function kept(promise, week) {
+function kept(page, { week, problem }) {
+  const promise = page.summary.service_level;
   if (!promise) {
-    return ['There is none', 'Set service_level in the policy.', 'calm'];
+    return hasNoSlo(page) ? ['There is none', 'Set service_level in the policy.', 'calm'] : ['Not known', NO_LOAD, 'calm'];
   }
   if (promise.served === undefined) {
     return ['Not known', promise.replicas_look_full ? LOOKS_FULL : whyUnknown(), 'warn'];
@@ -176,7 +206,7 @@ function kept(promise, week) {
   if (brokenLastWeek(promise, week)) {
     return ['Not in the last week', `${level(week.good)} good in Prometheus; ${promised}.`, 'bad'];
   }
-  const detail = `In ${covered(promise)}: ${served(promise)}; ${promised}.`;
+  const detail = `In ${covered(promise)}: ${served(promise)}; ${promised}.${problem && !isWhole(promise) ? ' The last week cannot be read.' : ''}`;
   if (promise.error_budget_left < 0) {
     return [isWhole(promise) ? 'No' : 'Not so far', detail, 'bad'];
   }
@@ -189,9 +219,18 @@ function kept(promise, week) {
   return isWhole(promise) ? ['Yes', detail, 'good'] : ['So far', detail, 'calm'];
 }
 
-function action({ summary, observing, short_reason: brief }, week) {
-  const { trouble, status, replicas: { max } } = summary;
+const SHOW_WHEN = html`<button id="show-when" type="button" value="failures">Show when</button>`;
+
+function action(page, week) {
+  const { summary, observing, short_reason: brief } = page;
+  const { trouble, status, paused, replicas: { now, max } } = summary;
   const needed = mostNeeded(summary);
+  if (paused?.scale_up && !observing && (trouble === 'overloaded' || trouble === 'at_max') && (!max || now < max)) {
+    return ['End the pause', 'The load needs more replicas, and none is added during the pause.', 'bad'];
+  }
+  if (trouble === 'metrics_missing' && !page.measured_at && page.reason.includes('check the load')) {
+    return ['Check the load', 'It has not been measured yet. The reason below says why, and optimizer doctor lists the loads that Prometheus has.', 'warn'];
+  }
   if (trouble === 'at_max' && needed > max) {
     const offer = html`<button id="see-it" type="button" value="${needed}">See it with ${needed}</button>`;
     return [TROUBLE.at_max[2], html`With ${max}, ${percent(1 - summary.ahead.served / 100)} of the load is not served. ${offer}`, 'bad'];
@@ -214,23 +253,29 @@ function action({ summary, observing, short_reason: brief }, week) {
   }
   if (promise?.error_budget_left < 0) {
     return promise.measured && promise.served + promise.lost < promise.promised
-      ? [`Look at the ${unit === 'items' ? 'late items' : 'bad requests'}`, 'They violated the SLO, and more replicas would not have helped.', 'warn']
-      : ['Nothing now', 'Later, look at the days on which load was not served.', 'calm'];
+      ? [`Look at the ${unit === 'items' ? 'late items' : 'bad requests'}`, html`They violated the SLO, and more replicas would not have helped. ${SHOW_WHEN}`, 'warn']
+      : ['Nothing now', html`Later, look at the days on which load was not served. ${promise.measured ? SHOW_WHEN : ''}`, 'calm'];
   }
   if (summary.mode !== 'serve') {
     return ['Nothing now', observing ? 'It changes nothing until you set another mode.' : 'The card below says what would save replicas.', 'calm'];
+  }
+  if (paused) {
+    return ['Nothing now', 'End the pause when it is no longer needed.', 'calm'];
+  }
+  if (!knowsItsMaximum(page)) {
+    return ['Nothing', 'It may go up to the maximum of the policy, which is not known here.', 'good'];
   }
   return ['Nothing', max ? `It may go up to ${counted(max, 'replica')} by itself.` : 'It adds replicas without a maximum.', 'good'];
 }
 
 /** The four questions of an operator, each with answer, detail and tone. */
-export function answers(page, week) {
+export function answers(page, read) {
   const { answer, detail, tone } = trust(page);
   return [
     ['Is it working?', ...working(page)],
-    ['Is the SLO met?', ...kept(page.summary.service_level, week)],
+    ['Is the SLO met?', ...kept(page, read)],
     ['Can I trust the forecast?', answer, detail, tone],
-    ['What do I have to do?', ...action(page, week)],
+    ['What do I have to do?', ...action(page, read.week)],
   ];
 }
 
@@ -239,27 +284,39 @@ export function question({ mode, replicas: { now, next, next_at: at } }) {
   return `Why ${counted(next, 'replica')}${mode === 'serve' && next !== now ? ` at ${clock(seconds(at))}` : ''}?`;
 }
 
+function limits(page, effect) {
+  const { min, max } = page.summary.replicas;
+  if (!knowsItsMaximum(page)) {
+    return ['Your limits', 'Not known', `${min > 0 ? `at least ${min}; ` : ''}the request has no maximum`];
+  }
+  return ['Your limits', max ? `${min} to ${max}` : `${min} or more`, effect];
+}
+
 /** The way from the load to the count. */
-export function why({ summary, accuracy, startup_seconds: startup, startup_learned: learned }) {
+export function why(page) {
+  const { summary, accuracy, startup_seconds: startup, startup_learned: learned } = page;
+  const loadNow = ['Load now', page.load_now === null ? 'Not known' : number(page.load_now), rateUnit];
   const { at, load, high, needed } = decisive(summary);
   const { now, next, next_at: nextAt, min, max } = summary.replicas;
   if (summary.mode !== 'serve') {
     return [
-      ['Load now', number(loadNow(summary) ?? load), `${rateUnit}, in the last minute`],
+      loadNow,
       ['One replica serves', number(summary.requests_per_second_per_replica), rateUnit],
-      ['Your limits', max ? `${min} to ${max}` : `${min} or more`, 'replicas'],
+      limits(page, 'replicas'),
       ['Recommended', next, `instead of the ${now} that run`],
     ];
   }
   const limited = Math.max(min, Math.min(needed, max || needed));
   const headroom = summary.service_level ? `, with headroom for ${level(summary.service_level.promised)}` : '';
+  const paused = summary.paused?.[next > limited ? 'scale_down' : 'scale_up'];
+  const detour = paused ? `because ${summary.paused.text}` : 'after the ramp, the prices and the safety rules';
   const timing = next > now ? `started ${duration(startup)} before${learned ? ', as learned' : ', as set or assumed'}` : 'as long as the load stays so';
   return [
-    ['Load now', number(loadNow(summary) ?? load), `${rateUnit}, in the last minute`],
-    [`Expected at ${clock(at)}`, number(load), `${rateUnit}; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],
+    loadNow,
+    [`Expected by ${clock(at)}`, number(load), `${rateUnit}; at most ${number(high)} in ${percent(accuracy.band_wanted)} of cases`],
     ['Needed', needed, `replicas of ${rate(summary.requests_per_second_per_replica)}${headroom}`],
-    ['Your limits', max ? `${min} to ${max}` : `${min} or more`, limited === needed ? 'allow that' : `change that to ${limited}`],
-    [`Replicas at ${clock(seconds(nextAt))}`, next, next === limited ? timing : 'after the ramp, the prices and the safety rules'],
+    limits(page, limited === needed ? 'allow that' : `change that to ${limited}`),
+    [`Replicas at ${clock(seconds(nextAt))}`, next, next === limited ? timing : detour],
   ];
 }
 
@@ -273,7 +330,10 @@ export function rule(name) {
 export const details = (parts) => parts.map(({ label, text }) => html`<p class="detail"><b>${label}</b> <span>${text}</span></p>`);
 
 /** The short reason of a decision in the log, whose line already shows the change. */
-export function decided({ error, short_reason: brief }) {
+export function decided({ error, short_reason: brief, reason }) {
+  if (error === 'validation_failed') {
+    return reason;
+  }
   if (error) {
     return error === 'metrics_unavailable' ? 'load not measured, so nothing was changed' : 'no plan, so nothing was changed';
   }

@@ -36,12 +36,21 @@ final class Reason {
             expected.surging(),
             problem,
             firstStep,
-            safe.raw()[0],
+            explained(safe),
             withinLatency,
             expected.collected().present().contains(Series.RESPONSE_TIME));
     return expected.lesson().need().explain(sized)
         + BoundCount.remarks(problem, firstStep, safe, min)
         + remarks(expected, safe);
+  }
+
+  /**
+   * Returns the count that a reason begins with: that of the engine, or the one that a pause keeps.
+   */
+  static int explained(SafePlan safe) {
+    return safe.corrections().stream().anyMatch(each -> each.kind() == Correction.Kind.PAUSE)
+        ? safe.desired()[0]
+        : safe.raw()[0];
   }
 
   /** Names all that changes the count, or is in doubt. */

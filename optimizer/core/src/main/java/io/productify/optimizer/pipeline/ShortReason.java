@@ -12,6 +12,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.learning.Incident;
 import io.productify.optimizer.plan.learning.RequestNeed;
 import io.productify.optimizer.plan.reason.Figures;
+import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;
 import io.productify.optimizer.plan.safety.SafePlan.Correction;
@@ -64,13 +65,14 @@ public final class ShortReason {
             .or(reason::incident)
             .or(reason::paused)
             .orElseGet(reason::cause);
+    String own = named.cause.action();
     String action =
         decision
             .parameters()
             .pause()
             .text(decision.stamp().now())
-            .map(text -> ". S" + text.substring(1))
-            .orElse(named.cause.action());
+            .map(text -> (own.startsWith(". No action") ? "" : own) + ". S" + text.substring(1))
+            .orElse(own);
     return fitted(
             reason.change() + ": " + named.text.replaceAll("\\breplica(?=s?\\b)", reason.replica),
             MAX_LENGTH - action.length())
@@ -267,8 +269,17 @@ public final class ShortReason {
               rounded(each));
     }
     double room = room(problem);
-    if (room > MUCH_ROOM * now && Math.ceil(now / each) < count) {
-      return named(Cause.HEADROOM, loadNow(), rounded(room));
+    // The long reason states this figure too.
+    double stated =
+        problem
+            .terms()
+            .headroom()
+            .filter(headroom -> headroom.requestsPerSecond().length > 0)
+            .map(headroom ->
+                RequestReason.room(headroom, problem, Reason.explained(decision.plan())))
+            .orElse(room);
+    if (room > MUCH_ROOM * now && stated > now && Math.ceil(now / each) < count) {
+      return named(Cause.HEADROOM, loadNow(), rounded(stated));
     }
     return Double.isFinite(each) ? serves(problem) : named(Cause.LOAD, loadNow());
   }

@@ -653,7 +653,8 @@ public final class CapacityLearner {
     return Optional.of(
             new Capacity(
                 planned,
-                planned >= objective.ceiling()
+                // Scaled by the work of a request, a typed rate may differ in its last digits.
+                planned >= (1 - 1e-6) * objective.ceiling()
                     ? Capacity.Basis.TYPED
                     : measured.setting(planned).isPresent() ? Capacity.Basis.MEASURED : basis(),
                 conditions.approach() == Approach.TESTED,

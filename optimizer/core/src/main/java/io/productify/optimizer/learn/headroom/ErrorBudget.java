@@ -209,13 +209,17 @@ final class ErrorBudget {
   }
 
   /**
-   * Tells whether a load above all earlier ones was missed in the last days. It is not blamed if
-   * scale-down tests have caused half of their losses or more.
+   * Tells whether a load above all earlier ones has spent most of a budget. That is judged by the
+   * requests which were lost for lack of replicas in its slot, other than after scale-down tests.
    */
-  boolean hasMissedNewPeak(int windowDays) {
-    double tested = sum(afterTests, windowDays);
-    return newPeakSlot + (long) windowDays * SLOTS_PER_DAY > newest
-        && (tested == 0 || 2 * tested < sum(lost, windowDays));
+  boolean isSpentByANewPeak(SloStatus slo) {
+    if (slo.budgetLeft() > 0 || newPeakSlot + (long) slo.windowDays() * SLOTS_PER_DAY <= newest) {
+      return false;
+    }
+    int at = index(newPeakSlot);
+    double atThePeak = slo.measured().isPresent() ? lost[at] - afterTests[at] : unserved[at];
+    double spent = (1 - slo.budgetLeft()) * (1 - slo.serviceLevel() / 100) * slo.windowRequests();
+    return 2 * atThePeak > Math.max(spent, sum(lost, slo.windowDays()));
   }
 
   private int index(long slot) {

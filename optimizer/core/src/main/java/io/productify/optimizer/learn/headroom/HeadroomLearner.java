@@ -339,8 +339,7 @@ final class HeadroomLearner {
     if (teamLeft < slo.budgetLeft()) {
       return "by the objectives in Sloth";
     }
-    boolean newPeak = slo.budgetLeft() <= 0 && budget.hasMissedNewPeak(slo.windowDays());
-    return newPeak ? "the load was higher than any known before" : "";
+    return budget.isSpentByANewPeak(slo) ? "the load was higher than any known before" : "";
   }
 
   private static long hourOf(HeadroomTask task) {

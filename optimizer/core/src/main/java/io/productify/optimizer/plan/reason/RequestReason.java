@@ -216,25 +216,30 @@ public final class RequestReason {
         : significant(capacity) + " demand units";
   }
 
-  /**
-   * Names the promise, and the load of the first step that needs the count: a later one if the ramp
-   * must begin now.
-   */
+  /** Names the promise, and the load that needs the count. */
   static String needed(Headroom headroom, PlanProblem problem, int count, String unit) {
+    return "; serving %s %% needs room for %s %s (%s)"
+        .formatted(
+            BigDecimal.valueOf(headroom.slo().serviceLevel()).stripTrailingZeros().toPlainString(),
+            plain(room(headroom, problem, count)),
+            unit,
+            headroom.grounds().get(neededAt(headroom, problem, count)));
+  }
+
+  /** Returns the load, with its headroom, that a count is planned for. */
+  public static double room(Headroom headroom, PlanProblem problem, int count) {
+    return headroom.requestsPerSecond()[neededAt(headroom, problem, count)];
+  }
+
+  /** Returns the first step that needs the count: a later one if the ramp must begin now. */
+  private static int neededAt(Headroom headroom, PlanProblem problem, int count) {
     double[] needed = headroom.requestsPerSecond();
     int first = problem.forecastStep(problem.firstStep());
     double each = problem.replica().requestsPerSecond();
     double ramp = problem.fleet().ramp().maxUp();
-    int step =
-        IntStream.range(first, needed.length)
-            .filter(i -> needed[i] > (count - 1 + (i - first) * ramp) * each)
-            .findFirst()
-            .orElse(first);
-    return "; serving %s %% needs room for %s %s (%s)"
-        .formatted(
-            BigDecimal.valueOf(headroom.slo().serviceLevel()).stripTrailingZeros().toPlainString(),
-            plain(needed[step]),
-            unit,
-            headroom.grounds().get(step));
+    return IntStream.range(first, needed.length)
+        .filter(i -> needed[i] > (count - 1 + (i - first) * ramp) * each)
+        .findFirst()
+        .orElse(first);
   }
 }

@@ -24,6 +24,7 @@ import java.util.OptionalDouble;
  * @param limits lowest and highest count, after calendar and schedule
  * @param served share of the load that these replicas are expected to serve, percent
  * @param recommended the count that would run now if earlier plans had been followed too
+ * @param pause the directions that an operator has paused
  */
 public record PlanProjection(
     TimeGrid grid,
@@ -34,7 +35,8 @@ public record PlanProjection(
     int[] replicas,
     Limits limits,
     OptionalDouble served,
-    int recommended) {
+    int recommended,
+    Pause pause) {
 
   private static final double[] NONE = {};
 
@@ -60,7 +62,8 @@ public record PlanProjection(
           replicas,
           limits,
           OptionalDouble.empty(),
-          decision.plan().desired()[0]);
+          decision.plan().desired()[0],
+          decision.parameters().pause());
     }
     PlanProblem problem = decision.loadProblem().get();
     Forecast forecast = decision.load().orElseThrow().forecast();
@@ -81,7 +84,8 @@ public record PlanProjection(
         replicas,
         limits,
         served(forecast, replicas, problem.replica().requestsPerSecond()),
-        decision.recommended());
+        decision.recommended(),
+        decision.parameters().pause());
   }
 
   /**

@@ -7,6 +7,7 @@ import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ShadowPlan;
+import io.productify.optimizer.plan.request.Pause;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -107,6 +108,11 @@ public record ServingState(
     return isForgotten(now) || openFailure().isPresent()
         ? Optional.empty()
         : view.map(ApplicationView::projection);
+  }
+
+  /** Returns the pause of the newest answer; empty if there was none, or if it has ended since. */
+  public Optional<Pause> paused(Instant now) {
+    return view.map(told -> told.projection().pause()).filter(known -> known.text(now).isPresent());
   }
 
   public boolean observes() {

@@ -137,18 +137,34 @@ class ErrorBudgetTest {
     assertThat(budget.revision()).isPositive();
   }
 
+  private boolean isBlamedOnAPeak() {
+    return budget.isSpentByANewPeak(
+        budget.withCounted(budget.slo(99.9, 7, false), Optional.empty()));
+  }
+
+  @Test
+  void aNewPeakIsNotBlamedForABudgetThatAFailingDependencyHasSpent() {
+    bookAtANewPeak(0, 100, 0);
+    assertThat(isBlamedOnAPeak()).isTrue();
+    budget.book(
+        new Booking(60, 10, new Booking.Requests(0, 1000, 1000, 0, 0), Optional.empty(), 0, 0),
+        1,
+        100);
+    assertThat(isBlamedOnAPeak()).isFalse();
+  }
+
   @Test
   void theRetriesAfterAScaleDownTestAreNoNewPeak() {
     bookAtANewPeak(0, 500, 100);
-    assertThat(budget.hasMissedNewPeak(7)).isFalse();
+    assertThat(isBlamedOnAPeak()).isFalse();
   }
 
   @Test
   void aNewPeakIsBlamedOnlyWhileScaleDownTestsHaveCausedLessThanHalfOfTheLosses() {
     bookAtANewPeak(0, 100, 0);
     bookAtANewPeak(60, 99, 99);
-    assertThat(budget.hasMissedNewPeak(7)).isTrue();
+    assertThat(isBlamedOnAPeak()).isTrue();
     bookAtANewPeak(120, 1, 1);
-    assertThat(budget.hasMissedNewPeak(7)).isFalse();
+    assertThat(isBlamedOnAPeak()).isFalse();
   }
 }

@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * @param summary the application with its last 24 hours
  * @param plannedAt time of the newest answer; null if every request failed
  * @param measuredAt time of the newest sample of the load; null if there was none
+ * @param loadNow that sample, as the reason states it; null unless the newest request has read it
+ * @param timezone that of the times in its reasons
  * @param shortReason the newest decision and its one deciding cause
  * @param timed whether response times are measured
  * @param reason the reason of the newest answer, or of the failure after it
@@ -67,6 +69,8 @@ public record ApplicationBody(
     ApplicationSummary summary,
     @Nullable String plannedAt,
     @Nullable String measuredAt,
+    @Nullable Double loadNow,
+    String timezone,
     String shortReason,
     String reason,
     @Schema(description = "The parts of the reason, each with a label.")
@@ -179,6 +183,10 @@ public record ApplicationBody(
         ApplicationSummary.of(state, now, DAY),
         state.answer().map(last -> last.stamp().now().toString()).orElse(null),
         view.flatMap(told -> told.timeline().measuredAt()).map(Instant::toString).orElse(null),
+        state.newest().load().map(load -> ApplicationSummary.known(load.observed())).orElse(null),
+        view.map(told -> told.calendar().zone().normalized().getId())
+            .filter(zone -> !zone.equals("Z"))
+            .orElse("UTC"),
         state.newest().shortReason(),
         state.newest().reason(),
         DecisionBody.DetailBody.of(state.newest().reason()),

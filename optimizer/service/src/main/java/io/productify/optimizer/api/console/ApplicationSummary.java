@@ -6,6 +6,7 @@ import io.productify.optimizer.adapters.json.Nullables;
 import io.productify.optimizer.adapters.json.ServiceLevelBody;
 import io.productify.optimizer.api.plan.AheadBody;
 import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.Pause;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.view.serving.ApplicationView;
 import io.productify.optimizer.view.serving.Condition;
@@ -57,6 +58,9 @@ public record ApplicationSummary(
             description = "Only with serve does a plan set the count.",
             enumeration = {"serve", "observe", "assist"})
         String mode,
+    @Schema(description = "Missing unless a direction is paused.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable PausedBody paused,
     ReplicasBody replicas,
     @Nullable Double requestsPerSecondPerReplica,
     @Nullable ServiceLevelBody serviceLevel,
@@ -70,12 +74,24 @@ public record ApplicationSummary(
     @Nullable AheadBody ahead) {
 
   /**
+   * The directions that are paused.
+   *
+   * @param text the pause and its end, in the words of a reason
+   */
+  public record PausedBody(boolean scaleUp, boolean scaleDown, String text) {
+    static PausedBody of(Pause pause, Instant now) {
+      return new PausedBody(
+          pause.stopsScaleUps(now), pause.stopsScaleDowns(now), pause.text(now).orElseThrow());
+    }
+  }
+
+  /**
    * The count now and next.
    *
    * @param next highest count of the plan; the lowest if it only removes replicas. Unless the mode
    *     is serve, the recommended count
    * @param nextAt when that count serves; null without a plan
-   * @param max highest allowed count; 0 means no limit
+   * @param max highest allowed count; 0 if the request has told none
    */
   public record ReplicasBody(int now, int next, @Nullable String nextAt, int min, int max) {
 
@@ -133,6 +149,7 @@ public record ApplicationSummary(
         state.status(now).label(),
         state.condition(now).map(Condition::label).orElse(null),
         state.observes() ? "observe" : state.assists() ? "assist" : "serve",
+        state.paused(now).map(pause -> PausedBody.of(pause, now)).orElse(null),
         ReplicasBody.of(state, now),
         view.map(told -> Nullables.orNull(told.perReplica())).orElse(null),
         state.slo().map(ServiceLevelBody::of).orElse(null),

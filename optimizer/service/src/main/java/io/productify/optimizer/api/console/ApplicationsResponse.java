@@ -37,6 +37,7 @@ public record ApplicationsResponse(
    * @param brokenPromises number of applications whose error budget is overspent, also by the last
    *     week
    * @param notAsked number of applications whose policy is no longer evaluated
+   * @param paused number of applications with a paused direction
    * @param notScaled number of applications in observe or assist mode
    * @param replicasNext with their running count
    * @param coveredSeconds the shortest time that a served share covers; null without one
@@ -51,6 +52,7 @@ public record ApplicationsResponse(
       Map<String, Integer> byStatus,
       long brokenPromises,
       long notAsked,
+      long paused,
       long notScaled,
       @Nullable Double coveredSeconds,
       long replicasNow,
@@ -82,6 +84,7 @@ public record ApplicationsResponse(
           all.stream()
               .filter(state -> state.condition(now).equals(Optional.of(Condition.NOT_ASKED)))
               .count(),
+          all.stream().filter(state -> state.paused(now).isPresent()).count(),
           all.stream().filter(state -> !state.scales()).count(),
           ApplicationSummary.known(
               all.stream()
