@@ -3,6 +3,7 @@
 
 import * as api from './api.js';
 import * as application from './application.js';
+import * as commands from './commands.js';
 import { chooseZone, clock, element, html, render, seconds, zoneName } from './format.js';
 import * as overview from './overview.js';
 import { nameOf } from './words.js';
@@ -76,6 +77,7 @@ function show(answer) {
   answered = `${clock(seconds(answer.as_of))} ${zoneName()}`;
   say(`Live, ${answered}`);
   document.title = `${(answer.summary && nameOf(answer.summary)) ??  'Applications'} – Productify Autoscaler`;
+  commands.follow(answer);
   if (answer.summary) {
     reveal('application');
     application.show(answer);

@@ -13,6 +13,7 @@ import io.productify.optimizer.plan.engine.reactive.Block;
 import io.productify.optimizer.plan.engine.reactive.NodeNeed;
 import io.productify.optimizer.plan.engine.reactive.Recommendation;
 import io.productify.optimizer.plan.engine.reactive.RuleInput;
+import io.productify.optimizer.plan.request.Command;
 import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanRequest.Check;
@@ -245,8 +246,14 @@ public record DecisionSummary(
     shadows = List.copyOf(shadows);
   }
 
-  /** Returns the decision and its one cause; without an answer, the beginning of the reason. */
+  /**
+   * Returns the decision and its one cause; without an answer, the beginning of the reason. A
+   * command keeps its whole comment.
+   */
   public String shortReason() {
+    if (check.source().equals(Command.SOURCE)) {
+      return reason;
+    }
     return answer
         .map(Answer::shortReason)
         .filter(text -> !text.isEmpty())
