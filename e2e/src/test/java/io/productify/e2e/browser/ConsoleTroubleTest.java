@@ -193,6 +193,10 @@ class ConsoleTroubleTest {
     browser.picture("held");
     stage.open("#/", 1280, 900);
     browser.awaitText("#totals h1", "not evaluated any more");
+    stage.refused(ConsoleStage.request("web", "bookshop", 2).put("engine", "exakt"), 400);
+    browser.reload();
+    browser.awaitText(
+        "#totals h1", "122 of 122 applications need you, and 121 of them are not evaluated");
     stage.open("#/web/diurnal", 1280, 900);
     browser.awaitText("#headline", "Holding 2 replicas");
   }
@@ -215,12 +219,6 @@ class ConsoleTroubleTest {
     assertThat(browser.find("#alarm").isDisplayed()).isFalse();
     browser.picture("metrics-missing");
 
-    stage.refused(ConsoleStage.request("web", "bursty", 2), 503);
     stage.open("#/", 1280, 900);
-    assertThat(browser.text("#totals h1")).isEqualTo("2 of 2 applications need you.");
-    stage.clock.advance(Duration.ofMinutes(10));
-    stage.refused(ConsoleStage.request("web", "diurnal", 2), 503);
-    browser.reload();
-    browser.awaitText("#totals h1", "2 of 2 applications need you, and 1 of them is not evaluated");
   }
 }
