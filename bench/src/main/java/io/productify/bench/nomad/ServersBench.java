@@ -135,6 +135,17 @@ public final class ServersBench {
         file, arm.server.job(scene.parts(), file, release, arm.exports), "-preserve-counts");
   }
 
+  /** {@code target-value} would remove the room at once, so its jobs get none. */
+  private void release(Arm arm) {
+    if (!arm.name.endsWith("target-value")) {
+      stand
+          .nomad()
+          .prepareDeploy(new JobFile("prod", arm.name, 1, Server.REPLICA, ""))
+          .forEach(System.out::println);
+    }
+    deploy(arm, POLICIES.of(arm.check), 2);
+  }
+
   private Hour hour(Instant begin, Server server) {
     double steady = MixedRequests.PER_WORKER * server.workers();
     return new Hour(
@@ -164,7 +175,7 @@ public final class ServersBench {
           "the streams of a minute", () -> Instant.now().isAfter(end.plus(MixedRequests.STREAM)));
       for (Arm arm : arms) {
         if (minute == deployMinute(arm.server)) {
-          deploy(arm, POLICIES.of(arm.check), 2);
+          release(arm);
         }
       }
       for (JobRun run : runs) {
