@@ -1,5 +1,5 @@
 # Scales the group `web` of the job `reports` to zero while it is idle, and starts it at the first
-# request. An activator holds back requests until a replica runs.
+# request. The Caddy of jobs/activator.nomad.hcl holds requests until a replica listens.
 #
 # At zero replicas the Nomad APM has no samples, and the agent would skip the policy forever. So the
 # source of the check must be Prometheus.
@@ -8,39 +8,36 @@ scaling "reports-web" {
   enabled = true
   type    = "horizontal"
 
-  # Repeat both limits in the strategy block: the agent does not send them to the plugin.
   min = 0
   max = 10
 
   policy {
-    # Short, because a request waits for the next evaluation.
-    evaluation_interval  = "5s"
-    cooldown             = "2m"
-    cooldown_on_scale_up = "10s"
+    # A held request waits for the next evaluation, and for the end of the cooldown after a
+    # scale-down, whatever cooldown_on_scale_up says.
+    evaluation_interval = "2s"
+    cooldown            = "2s"
 
-    check "waiting-requests" {
+    check "requests" {
       source = "prometheus"
 
-      # The requests that the activator holds back. If the optimizer is down, the plugin starts one
-      # replica when this is above zero. `or vector(0)` returns a value before the activator has
-      # reported one.
-      query        = "sum(pfy_activator_pending_requests{app=\"reports\"}) or vector(0)"
+      # While this is above zero, at least one replica runs, even if the optimizer is down: Caddy
+      # has a request, has had one in the last minute, or is not scraped.
+      query        = "sum(caddy_http_requests_in_flight{server='reports'} > 0) or sum(increase(caddy_http_requests_total{server='reports'}[1m]) > 0) or absent(up{job='reports-activator-metrics'} == 1) or vector(0)"
       query_window = "instant"
 
       strategy "productify-scaler" {
-        metric_app_name = "reports"
-        group           = "web"
-        task            = "server"
+        load          = "caddy:reports"
+        service_level = 99.9
 
-        min = 0
-        max = 10
+        # The time without a request after which the last replica stops.
+        idle_time = "10m"
 
-        # Capacity of a replica in demand units: 1000 MHz * 0.001. It is set here because a group
-        # that has never run has no allocation to calculate it from. One waiting request is one
-        # demand unit.
-        override_capacity_per_replica = 1.0
+        # Replace the rate with yours. A service that is mostly idle shows no capacity.
+        requests_per_second_per_replica = 10
+        learn_capacity                  = false
 
-        # Short, because a plan for an idle application delays the first request.
+        min        = 0
+        max        = 10
         cache_size = 10
       }
     }

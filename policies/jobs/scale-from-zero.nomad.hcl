@@ -1,5 +1,5 @@
 # A Nomad job that may have no replica, with the policy of policies/files/scale-from-zero.hcl in its
-# `scaling` block. That file explains the settings.
+# `scaling` block. That file explains the settings. Run activator.nomad.hcl in front of it.
 
 job "reports" {
   datacenters = ["dc1"]
@@ -8,30 +8,34 @@ job "reports" {
   group "web" {
     count = 0
 
+    # The time in which the activator drops a replica.
+    shutdown_delay = "5s"
+
     scaling {
       enabled = true
       min     = 0
       max     = 10
 
       policy {
-        evaluation_interval  = "5s"
-        cooldown             = "2m"
-        cooldown_on_scale_up = "10s"
+        evaluation_interval = "2s"
+        cooldown            = "2s"
 
-        check "waiting-requests" {
+        check "requests" {
           source       = "prometheus"
-          query        = "sum(pfy_activator_pending_requests{app=\"reports\"}) or vector(0)"
+          query        = "sum(caddy_http_requests_in_flight{server='reports'} > 0) or sum(increase(caddy_http_requests_total{server='reports'}[1m]) > 0) or absent(up{job='reports-activator-metrics'} == 1) or vector(0)"
           query_window = "instant"
 
           strategy "productify-scaler" {
-            metric_app_name = "reports"
-            group           = "web"
-            task            = "server"
-            min             = 0
-            max             = 10
-            cache_size      = 10
+            load          = "caddy:reports"
+            service_level = 99.9
+            idle_time     = "10m"
 
-            override_capacity_per_replica = 1.0
+            requests_per_second_per_replica = 10
+            learn_capacity                  = false
+
+            min        = 0
+            max        = 10
+            cache_size = 10
           }
         }
       }
@@ -41,6 +45,12 @@ job "reports" {
       port "http" {
         to = 8080
       }
+    }
+
+    service {
+      name     = "reports"
+      provider = "nomad"
+      port     = "http"
     }
 
     task "server" {

@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * {@code make bench NAME=deploy}: Spring Boot at the peak of {@link ServersBench}, deployed once
- * after {@code prepare-deploy} and once without it.
+ * {@code make bench NAME=deploy}: Spring Boot at the peak of {@link ServersBench}, deployed after
+ * {@code prepare-deploy} or without it.
  */
 public final class DeployBench {
 
@@ -30,7 +30,7 @@ public final class DeployBench {
 
   private static final Duration SETTLING = Duration.ofMinutes(2);
 
-  /** Each deploy meets the dependency's drift of the same minutes. */
+  /** The minute of {@link ServersBench} whose drift the dependency has at first. */
   private static final double FIRST_MINUTE = 49;
 
   private final Scene scene;
@@ -52,21 +52,25 @@ public final class DeployBench {
     this.file = new JobFile("prod", NAME, COUNT, Server.REPLICA, ServersBench.POLICIES.of(check));
   }
 
+  /**
+   * Runs the benchmark.
+   *
+   * @param arguments whether the deploy is prepared
+   */
   public static void main(String[] arguments) {
     try (Scene scene = Scene.asShipped(Parts.fromSystemProperties(), "bench-deploy")) {
       DeployBench bench = new DeployBench(scene);
       System.out.println(RealParts.line());
-      bench.play(1, true);
-      bench.play(3, false);
+      bench.play(Boolean.parseBoolean(arguments[0]));
     }
   }
 
   /**
    * Starts the job with its first count, lets the plans take over, and deploys the next release.
    */
-  private void play(int release, boolean prepared) {
+  private void play(boolean prepared) {
     JobFile unscaled = new JobFile("prod", NAME, COUNT, Server.REPLICA, "");
-    Job job = deploy(unscaled, release);
+    Job job = deploy(unscaled, 1);
     Instant begin = Instant.now();
     Client client =
         stand.client(
@@ -79,7 +83,7 @@ public final class DeployBench {
                     MixedRequests.drift(
                         FIRST_MINUTE + Duration.between(begin, Instant.now()).toSeconds() / 60.0)));
     Await.until("a whole rate", () -> Instant.now().isAfter(begin.plus(ServersBench.LEAD)));
-    deploy(file, release, "-preserve-counts");
+    deploy(file, 1, "-preserve-counts");
     Await.until("the plans", () -> Instant.now().isAfter(begin.plus(SETTLING)));
 
     Instant from = Instant.now();
@@ -87,7 +91,7 @@ public final class DeployBench {
     if (prepared) {
       stand.nomad().prepareDeploy(file).forEach(System.out::println);
     }
-    int during = deploy(file, release + 1, "-preserve-counts").count();
+    int during = deploy(file, 2, "-preserve-counts").count();
     client.close();
     Score score = Score.between(client.allAnswers(), List.of(), from, Instant.MAX);
     System.out.printf(

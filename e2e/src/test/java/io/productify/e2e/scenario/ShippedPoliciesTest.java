@@ -53,9 +53,7 @@ class ShippedPoliciesTest {
             stage.policy(quiet),
             stage.policy("observe.hcl", "shop", watched).replace("[1m]", "[4s]"),
             workerQueue(),
-            stage
-                .policy("scale-from-zero.hcl", "reports", reports)
-                .setText("cooldown_on_scale_up", "2s"),
+            stage.policyFromZero(reports),
             optimizer.askedBy(stage.policy(steady)));
   }
 

@@ -132,6 +132,16 @@ final class Stage implements AutoCloseable {
     return new HclText(group.job() + ".hcl", patient(policy).text());
   }
 
+  /** The shipped policy for scaling to zero, on the exporter's series in the place of Caddy's. */
+  HclText policyFromZero(GroupId group) {
+    return policy("scale-from-zero.hcl", "reports", group)
+        .setText(
+            "query",
+            "sum(pfy_activator_pending_requests{app='%s'}) or vector(0)".formatted(group.job()))
+        .replace("load          = \"caddy:", "task  = \"server\"\napp = \"")
+        .set("service_level", "0");
+  }
+
   /** Puts the deadline of a policy's evaluations out of reach. */
   static HclText patient(HclText policy) {
     String block = "strategy \"productify-scaler\" {";

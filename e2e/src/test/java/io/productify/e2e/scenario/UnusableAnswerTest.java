@@ -44,12 +44,7 @@ class UnusableAnswerTest {
       OptimizerDouble optimizer = stage.scene.own(new OptimizerDouble());
       optimizer.answer(NO_COUNTS);
       GroupId reports = stage.group("reports", new Limits(0, 10), 0);
-      AutoscalerAgent agent =
-          stage.agent(
-              optimizer.askedBy(
-                  stage
-                      .policy("scale-from-zero.hcl", "reports", reports)
-                      .setText("cooldown_on_scale_up", "2s")));
+      AutoscalerAgent agent = stage.agent(optimizer.askedBy(stage.policyFromZero(reports)));
       // The first answer of a new plugin may be a time-out.
       agent.awaitEvaluation(reports, 0, line -> line.reason().contains("no desired counts"));
       stage.exporter.pending(reports, 1);

@@ -58,7 +58,7 @@ class PolicyFilesTest {
     return List.of(
         new Shipped("traefik", new GroupId("cart", "web"), 3),
         new Shipped("predictive", new GroupId("shop", "web"), 3),
-        new Shipped("scale-from-zero", new GroupId("reports", "web"), 0));
+        new Shipped("scale-from-zero", new GroupId("reports", "web"), 1));
   }
 
   @BeforeEach

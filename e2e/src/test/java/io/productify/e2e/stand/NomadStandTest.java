@@ -223,16 +223,20 @@ class NomadStandTest {
 
   /** This Nomad has no driver for their containers, so no replica starts. */
   @ParameterizedTest
-  @CsvSource({"traefik, cart@nomad", "predictive, shop", "scale-from-zero, reports"})
-  void nomadTakesAShippedJobAndThePluginItsPolicy(String file, String app) {
+  @CsvSource({
+    "traefik, cart@nomad, fallback",
+    "predictive, shop, fallback",
+    "scale-from-zero, reports, fresh"
+  })
+  void nomadTakesAShippedJobAndThePluginItsPolicy(String file, String app, String source) {
     stand.nomad().command("job", "run", "-detach", shipped(file));
 
-    stand.agent().awaitPluginAnswer(app, 0, "fallback");
+    stand.agent().awaitPluginAnswer(app, 0, source);
     assertThat(stand.agent().log().lines()).noneMatch(line -> line.contains("is not a known key"));
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"autoscaler", "optimizer"})
+  @ValueSource(strings = {"autoscaler", "optimizer", "activator"})
   void nomadTakesTheShippedJobOfAPart(String name) {
     stand.nomad().command("job", "run", "-detach", shipped(name));
 

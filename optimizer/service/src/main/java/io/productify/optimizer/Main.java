@@ -6,6 +6,7 @@ import io.productify.optimizer.tools.backtest.Backtest;
 import io.productify.optimizer.tools.commands.Commands;
 import io.productify.optimizer.tools.decisions.Decisions;
 import io.productify.optimizer.tools.decisions.RecordDecisions;
+import io.productify.optimizer.tools.deploy.PrepareDeploy;
 import io.productify.optimizer.tools.doctor.Doctor;
 import io.productify.optimizer.tools.exporter.DemoExporter;
 import io.productify.optimizer.tools.report.Calibrate;
@@ -45,6 +46,7 @@ public final class Main {
     return new CommandLine(new Optimizer())
         .addSubcommand(new Report(Clock.systemUTC()))
         .addSubcommand(new Doctor(Clock.systemUTC()))
+        .addSubcommand(new PrepareDeploy(Clock.systemUTC()))
         .addSubcommand(new Demo())
         .addSubcommand(new Serve())
         .addSubcommand(new Commands.Pause())

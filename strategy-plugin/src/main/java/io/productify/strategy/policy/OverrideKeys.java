@@ -49,6 +49,7 @@ final class OverrideKeys {
           "sees_overload",
           "refusals_are_overload",
           "vanished_load_hold",
+          "idle_time",
           "enabled",
           "min_replicas",
           "max_replicas",

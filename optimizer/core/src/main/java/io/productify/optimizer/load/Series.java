@@ -62,7 +62,10 @@ public enum Series {
           "Gauge of users waiting to log in")),
   /** Requests held while the application starts from zero replicas. */
   ACTIVATOR_PENDING_REQUESTS(
-      weight("activator", 1.0, "Demand units per request held through a cold start"),
+      weight(
+          "activator",
+          0.0,
+          "Demand units per request held through a cold start; one replica starts at any weight"),
       gauge(
           "activator-pending-requests",
           "pfy_activator_pending_requests",

@@ -267,9 +267,15 @@ public record MetricsCollector(Sources sources, ReadingRules rules, Defaults def
             .check()
             .samples()
             .joinedTo(whole.window(), request.target().identity(), rules.requestRateMetric());
+    // A proxy has no series before its first request.
+    boolean watched =
+        context.parameters().idleSeconds().isPresent()
+            && !request.check().samples().samples().isEmpty();
     MetricsReading admitted =
         rules.admit(
-            query, reading.with(joined, request.reported().allocation().or(reading::allocation)));
+            query,
+            reading.with(joined, request.reported().allocation().or(reading::allocation)),
+            watched);
     Set<Series> present = reading.window().present();
     present.retainAll(Series.exported());
     return new Admitted(query, admitted, present, known.after(admitted, whole.next()));

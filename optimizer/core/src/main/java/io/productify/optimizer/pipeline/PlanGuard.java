@@ -46,7 +46,12 @@ public record PlanGuard(SafetyShell shell) {
             problem.workload().demand()[0] > 0 || context.request().check().demandPresent(),
             Stream.concat(
                     doubt.stream(),
-                    load.stream().flatMap(expected -> expected.lesson().floors().stream()))
+                    load.stream()
+                        .flatMap(expected ->
+                            Stream.concat(
+                                expected.lesson().floors().stream(),
+                                Stream.of(
+                                    ScaleToZero.forNewRequests(context.request(), expected)))))
                 .toList(),
             context.orderSteps());
     // The rescue engine gets the time that is left.

@@ -220,7 +220,8 @@ public final class ShortReason {
         decision
             .served()
             .highestFloor()
-            .filter(one -> count > need && limits.clamp(one.replicas()) >= count);
+            .filter(one -> count > need || (running == 0 && one.cause() == Cause.NEW_REQUESTS))
+            .filter(one -> limits.clamp(one.replicas()) >= count);
     if (count > need && count == limits.min()) {
       return Optional.of(named(Cause.MINIMUM, need));
     }

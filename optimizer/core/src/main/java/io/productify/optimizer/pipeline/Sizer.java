@@ -84,7 +84,10 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
     return new PlanProblem(
         fleet,
         withSpare(
-            mayStop ? ScaleToZero.applied(workload, load, replica) : workload,
+            mayStop
+                ? ScaleToZero.applied(
+                    workload, load, replica, ScaleToZero.idleness(parameters, load.forecast()))
+                : workload,
             replica,
             parameters.spareReplicas()),
         replica,
@@ -172,7 +175,8 @@ public record Sizer(DemandModel demandModel, CostModel costModel) {
             new HeadroomTask.Pace(
                 parameters.startupDelaySteps(),
                 context.horizon().answerSteps(),
-                context.orderSteps()),
+                context.orderSteps(),
+                ScaleToZero.idleness(parameters, forecast)),
             perReplica,
             perReplica * (double) most(context, fleet, replica),
             new HeadroomTask.Replicas(context.request().counts().current(), fleet.withPending()),

@@ -249,7 +249,7 @@ class PlanningPipelineTest {
         query -> CompletableFuture.completedFuture(new MetricsReading(window, Optional.empty()));
     Decision answer =
         Pipelines.plan(Pipelines.pipeline(source), Pipelines.request(0, new Limits(0, 20)));
-    assertThat(answer.desired()[0]).isPositive();
+    assertThat(answer.desired()[0]).isEqualTo(1);
     assertThat(answer.fallback()).isFalse();
   }
 

@@ -14,6 +14,7 @@ import io.productify.optimizer.load.PluginSamples;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.plan.request.PlanRequest.Check;
 import io.productify.optimizer.plan.request.PlanningParameters;
@@ -40,7 +41,6 @@ public final class SimulatedPlugin implements Autoscaler {
   private final Limits limits;
   private final Follower follower;
   private final double serviceLevel;
-  private final Check check;
 
   private final Duration orderInterval;
   private State state = State.NONE;
@@ -72,8 +72,6 @@ public final class SimulatedPlugin implements Autoscaler {
     this.serviceLevel =
         new PlanningParameters(installation.planning().configured(), options.overrides())
             .serviceLevel();
-    this.check =
-        new Check("load", installation.orchestrator().label(), new PluginSamples("", List.of()));
   }
 
   /** A simulated replica counts as running only when it serves. */
@@ -94,7 +92,7 @@ public final class SimulatedPlugin implements Autoscaler {
             .with(Condition.HAS_DEMAND, snapshot.hasLoad() && snapshot.utilization() > 0);
     state = follower.observe(state, workload, now);
     if (state.needsPlan(now)) {
-      ask(workload, rollsOut(snapshot.epochSecond()))
+      ask(workload, checkAt(snapshot), rollsOut(snapshot.epochSecond()))
           .ifPresent(decision -> state = state.keeping(planOf(decision), now));
     }
     Optional<Plan.Step> step = state.step(now);
@@ -107,13 +105,22 @@ public final class SimulatedPlugin implements Autoscaler {
         : OptionalInt.of(result.count());
   }
 
+  /** Only a policy that scales to zero has a query for the requests in flight. */
+  private Check checkAt(Snapshot snapshot) {
+    List<PluginSamples.Sample> samples =
+        options.overrides().containsKey(Parameter.IDLE_TIME)
+            ? List.of(new PluginSamples.Sample(snapshot.epochSecond(), snapshot.utilization()))
+            : List.of();
+    return new Check("load", installation.orchestrator().label(), new PluginSamples("", samples));
+  }
+
   /** Without the series of Nomad it stands for the controller, which tells of a rollout. */
   private boolean rollsOut(long epochSecond) {
     return !installation.scrapes().setup().nomad()
         && installation.events().has(Fault.ROLLOUT, epochSecond);
   }
 
-  private Optional<Decision> ask(Workload workload, boolean rollingOut) {
+  private Optional<Decision> ask(Workload workload, Check check, boolean rollingOut) {
     int running = workload.running();
     boolean reset = follower.resetFrom(state, workload).isPresent();
     Optional<Decision> answer =

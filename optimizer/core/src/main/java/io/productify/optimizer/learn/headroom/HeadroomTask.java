@@ -49,8 +49,13 @@ public record HeadroomTask(
    * @param startupSteps steps until a replica that is ordered now serves, at least 0
    * @param answerSteps steps that the answer covers, at least 1
    * @param orderSteps steps from an order until the next one can take effect; 0 if none blocks
+   * @param idleness when the last replica stops
    */
-  public record Pace(int startupSteps, int answerSteps, int orderSteps) {
+  public record Pace(int startupSteps, int answerSteps, int orderSteps, Idleness idleness) {
+
+    public Pace(int startupSteps, int answerSteps, int orderSteps) {
+      this(startupSteps, answerSteps, orderSteps, Idleness.DEFAULT);
+    }
 
     /** Returns the steps until a removed replica may serve again; 0 if no order blocks the next. */
     int returnSteps() {

@@ -48,7 +48,7 @@ public record Margin(double requestsPerSecond, double afterLosses, String ground
       cause =
           task.ofCpu() ? ", because work was above the ceiling" : ", because requests were lost";
     } else if (margin == rise) {
-      cause = ", because it has risen so fast";
+      cause = ", in case it rises again as in the last ten minutes";
     }
     return new Margin(
         margin > 0 ? factor * level : 0,

@@ -111,7 +111,7 @@ final class RequiredCapacity {
   }
 
   /**
-   * Allows no replica after a quarter of an hour without requests, in the steps for which none are
+   * Allows no replica after the idle time without requests, in the steps for which none are
    * expected.
    *
    * @param peak highest load of the last two weeks, requests per second
@@ -119,14 +119,15 @@ final class RequiredCapacity {
   void noneWhileIdle(double peak) {
     double[] rates = task.window().requestsPerSecond();
     int seconds = task.window().grid().stepSeconds();
+    Idleness idleness = task.pace().idleness();
     boolean idle =
-        rates.length >= Idleness.SECONDS / seconds
-            && Arrays.stream(Idleness.recentRates(rates, seconds)).allMatch(rate -> rate == 0);
+        (idleness.isStated() || rates.length >= idleness.seconds() / seconds)
+            && Arrays.stream(idleness.recentRates(rates, seconds)).allMatch(rate -> rate == 0);
     for (int step = 0; idle && step < needed.length; step++) {
-      boolean expected = spikes[step] > 0 || Idleness.isExpected(task.medians()[step], peak);
-      if (!expected && needed[step] <= task.perReplica()) {
+      boolean expected = spikes[step] > 0 || idleness.isExpected(task.medians()[step], peak);
+      if (!expected && (idleness.isStated() || needed[step] <= task.perReplica())) {
         needed[step] = 0;
-        grounds[step] = "no request for 15 minutes";
+        grounds[step] = idleness.grounds();
       }
     }
   }

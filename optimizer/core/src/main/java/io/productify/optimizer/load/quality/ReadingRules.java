@@ -72,10 +72,21 @@ public final class ReadingRules {
    * @throws MetricsUnavailableException naming every series that is missing or stale
    */
   public MetricsReading admit(MetricsQuery query, MetricsReading reading) {
+    return admit(query, reading, false);
+  }
+
+  /**
+   * Does the same for a caller that may watch the requests itself.
+   *
+   * @param watched whether the caller's own query would show a request, as an activator's series
+   *     does
+   */
+  public MetricsReading admit(MetricsQuery query, MetricsReading reading, boolean watched) {
     MetricsWindow window = reading.window();
     boolean rateAnswers = isFresh(Series.REQUEST_RATE, query, window);
     boolean restsAtZero =
-        query.currentReplicas() == 0 && isFresh(Series.ACTIVATOR_PENDING_REQUESTS, query, window);
+        query.currentReplicas() == 0
+            && (watched || isFresh(Series.ACTIVATOR_PENDING_REQUESTS, query, window));
     boolean otherWorkOnly = !rateAnswers && !restsAtZero && hasOtherWork(query, window);
     List<String> missing = new ArrayList<>();
     List<String> remedies = new ArrayList<>();

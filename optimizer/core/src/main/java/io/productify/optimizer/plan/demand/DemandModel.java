@@ -135,7 +135,12 @@ public record DemandModel(Map<Series, Double> weights) {
       return queueWorks()
           || get(Series.QUEUE_WAITING) > 0
           || get(Series.AUTHENTICATION_AWAITING_USERS) > 0
-          || get(Series.ACTIVATOR_PENDING_REQUESTS) > 0;
+          || holdsRequests();
+    }
+
+    /** Tells whether an activator holds requests for the first replica. */
+    public boolean holdsRequests() {
+      return get(Series.ACTIVATOR_PENDING_REQUESTS) > 0;
     }
 
     double get(Series series) {

@@ -4,6 +4,7 @@ import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.objectives.Objectives;
 import io.productify.optimizer.learn.objectives.PastCapacity;
 import io.productify.optimizer.learn.outcomes.Connections;
+import io.productify.optimizer.learn.outcomes.HeldRequests;
 import io.productify.optimizer.learn.outcomes.Intervals;
 import io.productify.optimizer.learn.outcomes.WindowMeans;
 import io.productify.optimizer.learn.trial.Trial;
@@ -41,7 +42,12 @@ record ServiceRequests(
 
   @Override
   public MetricsReading withLoad(MetricsReading reading) {
-    return countsErrors ? Connections.withoutClosingBursts(reading) : reading;
+    // Held requests may take as long as connections do.
+    return asked
+        .parameters()
+        .idleSeconds()
+        .map(seconds -> HeldRequests.withoutTheirWait(reading, seconds))
+        .orElseGet(() -> countsErrors ? Connections.withoutClosingBursts(reading) : reading);
   }
 
   @Override

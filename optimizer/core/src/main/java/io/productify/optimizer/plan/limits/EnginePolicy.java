@@ -76,6 +76,9 @@ record EnginePolicy(PolicyResolver policies) {
     if (typed.contains(Parameter.VANISHED_LOAD_HOLD) && request.counts().limits().min() == 0) {
       warn(request, "vanished_load_hold has no effect with a minimum of 0");
     }
+    if (typed.contains(Parameter.IDLE_TIME) && request.counts().limits().min() > 0) {
+      warn(request, "idle_time has an effect only with a minimum of 0");
+    }
     if (typed.contains(Parameter.LATENCY_PERCENT) && context.parameters().latency().isEmpty()) {
       warn(request, "latency_percent has no effect without latency_ms");
     }

@@ -137,6 +137,11 @@ public enum Parameter {
    * Time for which the usual count stays after the load has vanished, seconds; 0 follows the load.
    */
   VANISHED_LOAD_HOLD(whole(0, 86_400).in(SECONDS), 3600),
+  /**
+   * With a minimum of 0, the time without a request after which the last replica stops, seconds; by
+   * default 15 minutes.
+   */
+  IDLE_TIME(whole(10, 7200).in(SECONDS), null),
   /** Capacity of one replica, demand units; by default computed from its allocation. */
   CAPACITY_PER_REPLICA(positive(1e9), null),
   /** Time limit of the solver, milliseconds. */

@@ -438,6 +438,11 @@ public final class PlanningParameters {
     return whole(Parameter.VANISHED_LOAD_HOLD);
   }
 
+  /** Returns the time without a request after which the last replica stops, if it is stated. */
+  public Optional<Integer> idleSeconds() {
+    return value(Parameter.IDLE_TIME).map(Integer.class::cast);
+  }
+
   public SpareReplicas spareReplicas() {
     return value(Parameter.SPARE_REPLICAS).map(SpareReplicas::of).orElse(SpareReplicas.NONE);
   }

@@ -92,6 +92,10 @@ public enum Cause {
       "new replicas of the rollout may be slow at first",
       "",
       "On Kubernetes a [rollout](safety-rules.md#floors) gets a quarter more replicas than its load needs."),
+  NEW_REQUESTS(
+      "requests wait for a replica, or have just come",
+      "",
+      "With a minimum of 0, [one replica runs](../how-to/scale-to-zero.md) while the check's query is above zero, or an activator holds requests."),
   MEMORY(
       "fewer might use over 90 %% of their memory",
       "",

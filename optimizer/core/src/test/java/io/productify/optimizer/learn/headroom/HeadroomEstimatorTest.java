@@ -107,7 +107,7 @@ class HeadroomEstimatorTest {
   @Test
   void aNewApplicationHasRoomForItsLastRiseAgainUntilThatFades() {
     assertThat(marginAfterARise(120, true, 0).requestsPerSecond()).isBetween(390.0, 400.0);
-    assertThat(marginAfterARise(120, true, 0).grounds()).contains("because it has risen so fast");
+    assertThat(marginAfterARise(120, true, 0).grounds()).contains("in case it rises again");
     assertThat(marginAfterARise(390, true, 0).requestsPerSecond()).isBetween(340.0, 365.0);
     assertThat(marginAfterARise(900, true, 0).requestsPerSecond())
         .isCloseTo(300 / 0.9, within(1e-6));

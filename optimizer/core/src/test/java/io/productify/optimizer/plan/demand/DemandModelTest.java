@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 
 class DemandModelTest {
 
-  private static final DemandModel MODEL = DemandModel.DEFAULT;
+  private static final DemandModel MODEL =
+      new DemandModel(Map.of(Series.ACTIVATOR_PENDING_REQUESTS, 1.0));
   private static final Levels NOTHING_WAITS = new Levels(Map.of(Series.RESPONSE_TIME, 0.2));
   private static final Levels EVERYTHING_WAITS =
       new Levels(

@@ -63,16 +63,21 @@ final class Replica {
   }
 
   void accept(Request request) {
-    advanceTo(request.sentAt());
+    accept(request, request.sentAt());
+  }
+
+  /** Takes a request that a proxy may have held. */
+  void accept(Request request, double now) {
+    advanceTo(now);
     if (work.failsAtOnce()) {
-      clients.ended(request, End.FAILED, request.sentAt());
+      clients.ended(request, End.FAILED, now);
       clients.finished(End.FAILED, Traffic.NO_WORK_SECONDS);
     } else if (inProgress.size() < work.workers() && queue.isEmpty() && orphans == 0) {
-      begin(request, request.sentAt());
+      begin(request, now);
     } else if (queue.size() + orphans < profile.queue) {
       queue.add(request);
     } else {
-      clients.ended(request, profile.sheds ? End.SHED : End.REFUSED, request.sentAt());
+      clients.ended(request, profile.sheds ? End.SHED : End.REFUSED, now);
     }
   }
 

@@ -32,6 +32,7 @@ public final class RequestService implements SimulatedService {
   private final List<Replica> serving = new ArrayList<>();
   private final List<Replica> draining = new ArrayList<>();
 
+  private final List<Request> held = new ArrayList<>();
   private final Balancer balancer;
   private final SplittableRandom differences;
 
@@ -79,6 +80,10 @@ public final class RequestService implements SimulatedService {
     }
     rollOut(epochSecond, seconds);
     balancer.beginStep(serving, seconds);
+    if (!serving.isEmpty()) {
+      held.forEach(request -> serving.getFirst().accept(request, begin));
+      held.clear();
+    }
     send(begin, end, profile.noise.requests(rate));
     clients.count(
         Math.rint(seconds * events.mean(Fault.FREE_REQUESTS, epochSecond, seconds)),
@@ -227,6 +232,8 @@ public final class RequestService implements SimulatedService {
     Optional<Replica> chosen = balancer.choose(serving, request.sentAt());
     if (chosen.isPresent()) {
       chosen.get().accept(request);
+    } else if (profile.held && serving.isEmpty()) {
+      held.add(request);
     } else {
       clients.ended(request, Clients.End.REFUSED, request.sentAt());
     }
@@ -234,7 +241,7 @@ public final class RequestService implements SimulatedService {
 
   @Override
   public Snapshot snapshot(long epochSecond, int ready, int asked) {
-    return new Snapshot(epochSecond, ready, busyReplicas, asked, 0, steps - 1);
+    return new Snapshot(epochSecond, ready, busyReplicas, asked, held.size(), steps - 1);
   }
 
   @Override

@@ -22,6 +22,7 @@ public final class ServiceProfile {
   double timeoutSeconds = 5;
   int retries;
   boolean sheds;
+  boolean held;
   double leavingShare;
   double waitSeconds;
   boolean hidesWaiting;
@@ -119,6 +120,12 @@ public final class ServiceProfile {
   /** Sets the places in a replica's queue. Further requests get a 503. */
   public ServiceProfile queue(int places) {
     queue = places;
+    return this;
+  }
+
+  /** Lets the proxy hold requests while no replica serves. */
+  public ServiceProfile held() {
+    held = true;
     return this;
   }
 
