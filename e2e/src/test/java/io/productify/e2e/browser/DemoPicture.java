@@ -36,9 +36,10 @@ class DemoPicture {
       assertThat(console.find()).isTrue();
       // The night ends: the load is still low, and the plan goes ahead of it.
       demo.awaitLine(0, "^fixed count");
-      browser.open(console.group(1), 1280, 915);
+      browser.open(console.group(1), 1280, 985);
       browser.awaitText("#headline", "the load is");
       browser.find("#range-24").click();
+      browser.awaitText("#decisions", "earlier lines");
 
       Path picture = parts.home().resolve("docs/images/console.png");
       Files.createDirectories(picture.getParent());
