@@ -20,7 +20,8 @@ RUN apt-get update \
  && apt-get install -y --no-install-recommends ca-certificates wget \
  && rm -rf /var/lib/apt/lists/* \
  && groupadd --gid 10001 nomad-autoscaler \
- && useradd --uid 10001 --gid 10001 --no-create-home --shell /usr/sbin/nologin nomad-autoscaler
+ && useradd --uid 10001 --gid 10001 --no-create-home --shell /usr/sbin/nologin nomad-autoscaler \
+ && install -d -o 10001 -g 10001 /var/lib/nomad-autoscaler
 COPY --from=agent /bin/nomad-autoscaler /usr/local/bin/nomad-autoscaler
 # The agent's user can execute the plugin but not change it. COPY keeps the time stamps of the
 # files, which the class archives need.
@@ -29,6 +30,8 @@ USER 10001:10001
 EXPOSE 8081
 # The plugin's socket is in /tmp, which must be writable.
 VOLUME /tmp
+# For state_dir in the configuration.
+VOLUME /var/lib/nomad-autoscaler
 HEALTHCHECK --interval=10s --timeout=3s --start-period=20s --retries=3 \
   CMD ["wget", "-q", "-O", "/dev/null", "http://127.0.0.1:8081/v1/health"]
 ENTRYPOINT ["/usr/local/bin/nomad-autoscaler"]

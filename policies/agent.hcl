@@ -55,8 +55,12 @@ strategy "productify-scaler" {
     # contains it. `optimizer_token` here, or in the strategy block of a policy, would override the
     # variable.
 
-    # The agent passes its own access to Nomad on to the plugin, which reads counts and deployments
-    # with it.
+    # The agent passes its own access to Nomad on to the plugin, which reads jobs, limits, counts and
+    # deployments with it.
+
+    # Keeps what the plugin needs without the optimizer over a restart. The agent's user must be able
+    # to write there.
+    state_dir = "/var/lib/nomad-autoscaler"
   }
 }
 

@@ -32,6 +32,9 @@ strategy "productify-scaler" {
     # The unencrypted token does not leave the network of the containers.
     optimizer_allow_insecure = "true"
 
+    # A volume of the image.
+    state_dir = "/var/lib/nomad-autoscaler"
+
     # For the Prometheus in docker-compose.yml. The port is not published.
     metrics_addr = "0.0.0.0:8082"
   }

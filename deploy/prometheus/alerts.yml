@@ -20,13 +20,17 @@ groups:
           summary: 'the optimizer {{ or $labels.instance $labels.job }} cannot be scraped; if it is down, replica counts are kept, not planned'
           runbook: docs/how-to/runbook.md#productifyoptimizerdown
 
-      # Ends after six hours, because a job may have been stopped for good. It looks back, because an
+      # Ends after six hours, because a workload may have gone unreported. It looks back, because an
       # optimizer that restarts forgets the application, and is quiet while no optimizer is up.
       - alert: ProductifyNotEvaluated
         expr: |
           time() - max by (group, app) (last_over_time(pfy_optimizer_request_due_timestamp_seconds[6h])) > 0 < 6 * 3600
           and on () pfy_optimizer_queue_depth
           unless on (group, app) pfy_optimizer_forgotten_info
+          unless on (group, app) (
+            max by (group, app) (last_over_time(pfy_optimizer_removed_timestamp_seconds[7h]))
+              >= max by (group, app) (last_over_time(pfy_optimizer_request_due_timestamp_seconds[6h]))
+          )
         for: 1m
         labels:
           severity: page
@@ -47,13 +51,25 @@ groups:
           runbook: docs/how-to/runbook.md#productifyscaleuprefused
 
       # The window is shorter than the wait, or the first minute of a new job would page.
+      - alert: ProductifyPolicyRefused
+        expr: |
+          max by (group, app, policy, reason) (pfy_optimizer_policy_due_timestamp_seconds{error="validation_failed"}) > time()
+        for: 2m
+        labels:
+          severity: page
+        annotations:
+          summary: '{{ $labels.policy }} gets no plan: {{ $labels.reason }}'
+          runbook: docs/how-to/runbook.md#productifypolicyrefused
+
+      # It looks back, so that a plan between two failures does not end it.
       - alert: ProductifyMetricsUnavailable
-        expr: sum(rate(pfy_optimizer_requests_total{outcome="metrics_unavailable"}[3m])) > 0
+        expr: |
+          max by (group, app, policy) (last_over_time(pfy_optimizer_policy_due_timestamp_seconds{error="metrics_unavailable"}[2m])) > time()
         for: 5m
         labels:
           severity: page
         annotations:
-          summary: 'planning requests fail, because Prometheus does not respond or a required series is empty'
+          summary: '{{ $labels.policy }} gets no plan, because Prometheus does not respond or a required series is empty'
           runbook: docs/how-to/runbook.md#productifymetricsunavailable
 
       # One round of more replicas ends sooner. A share of the time counts, because each round has a pause.
@@ -228,9 +244,10 @@ groups:
 
   - name: productify-plugin
     rules:
+      # A refused policy has an alert of its own, with its name.
       - alert: ProductifyPluginFallbacks
         expr: |
-          sum by (instance) (rate(pfy_plugin_evaluations_total{source="fallback"}[10m]))
+          sum by (instance) (rate(pfy_plugin_fallbacks_total{reason!="refused"}[10m]))
             / sum by (instance) (rate(pfy_plugin_evaluations_total[10m])) > 0.1
         for: 10m
         labels:

@@ -61,23 +61,68 @@ tests:
         alertname: ProductifyNotEvaluated
         exp_alerts: []
 
-  - name: requests that fail without metrics alert after five minutes
+  - name: a removed job pages nobody, also after a restart, until it has come back and falls silent
     interval: 1m
     input_series:
-      - series: 'pfy_optimizer_requests_total{outcome="metrics_unavailable"}'
-        values: '0 0+1x20'
-      - series: 'pfy_optimizer_requests_total{outcome="planned"}'
-        values: '0+10x20'
+      - series: 'pfy_optimizer_queue_depth'
+        values: '0x400'
+      - series: 'pfy_optimizer_request_due_timestamp_seconds{app="gone"}'
+        values: '130 stale'
+      - series: 'pfy_optimizer_removed_timestamp_seconds{app="gone"}'
+        values: '_ 130 stale'
+      - series: 'pfy_optimizer_request_due_timestamp_seconds{app="back"}'
+        values: '130 stale _x8 730x400'
+      - series: 'pfy_optimizer_removed_timestamp_seconds{app="back"}'
+        values: '_ 130x8 stale'
     alert_rule_test:
+      - eval_time: 9m
+        alertname: ProductifyNotEvaluated
+        exp_alerts: []
+      - eval_time: 5h59m
+        alertname: ProductifyNotEvaluated
+        exp_alerts:
+          - exp_labels: {severity: page, app: back}
+            exp_annotations:
+              summary: 'nobody asks for plans for back any more: it is not scaled'
+              runbook: docs/how-to/runbook.md#productifynotevaluated
+
+  - name: a refused policy alerts with its job and its mistake, for as long as it is asked for
+    interval: 1m
+    input_series:
+      - series: 'pfy_optimizer_policy_due_timestamp_seconds{app="shop", policy="prod/shop/web", error="validation_failed", reason="a typo"}'
+        values: '120+60x5 420x10'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: ProductifyPolicyRefused
+        exp_alerts:
+          - exp_labels: {severity: page, app: shop, policy: prod/shop/web, reason: a typo}
+            exp_annotations:
+              summary: 'prod/shop/web gets no plan: a typo'
+              runbook: docs/how-to/runbook.md#productifypolicyrefused
+      - eval_time: 8m
+        alertname: ProductifyPolicyRefused
+        exp_alerts: []
       - eval_time: 6m
+        alertname: ProductifyMetricsUnavailable
+        exp_alerts: []
+
+  - name: requests that fail without metrics alert after five minutes, with their job
+    interval: 1m
+    input_series:
+      - series: 'pfy_optimizer_policy_due_timestamp_seconds{app="shop", policy="prod/shop/web", error="metrics_unavailable"}'
+        values: '120+60x20'
+      - series: 'pfy_optimizer_policy_due_timestamp_seconds{app="fine", policy="prod/fine/web"}'
+        values: '120+60x20'
+    alert_rule_test:
+      - eval_time: 4m
         alertname: ProductifyMetricsUnavailable
         exp_alerts: []
       - eval_time: 8m
         alertname: ProductifyMetricsUnavailable
         exp_alerts:
-          - exp_labels: {severity: page}
+          - exp_labels: {severity: page, app: shop, policy: prod/shop/web}
             exp_annotations:
-              summary: 'planning requests fail, because Prometheus does not respond or a required series is empty'
+              summary: 'prod/shop/web gets no plan, because Prometheus does not respond or a required series is empty'
               runbook: docs/how-to/runbook.md#productifymetricsunavailable
 
   - name: partial data alerts after 15 minutes
@@ -168,8 +213,8 @@ tests:
   - name: the start of a healthy installation fires no alert, and leaves none pending
     interval: 1m
     input_series:
-      - series: 'pfy_optimizer_requests_total{outcome="metrics_unavailable"}'
-        values: '0 6 12x118'
+      - series: 'pfy_optimizer_policy_due_timestamp_seconds{app="shop", error="metrics_unavailable"}'
+        values: '120 180 240 stale'
       - series: 'pfy_optimizer_requests_total{outcome="overloaded"}'
         values: '0 3 4x118'
       - series: 'pfy_optimizer_requests_total{outcome="planned"}'
@@ -401,6 +446,10 @@ tests:
         values: '0+3x40'
       - series: 'pfy_plugin_evaluations_total{instance="agent:9106", source="fallback", direction="none"}'
         values: '0+1x40'
+      - series: 'pfy_plugin_fallbacks_total{instance="agent:9106", reason="unreachable"}'
+        values: '0+1x40'
+      - series: 'pfy_plugin_fallbacks_total{instance="fine:9106", reason="refused"}'
+        values: '0+5x40'
       - series: 'pfy_plugin_evaluations_total{instance="fine:9106", source="cached", direction="up"}'
         values: '0+9x40'
       - series: 'pfy_plugin_evaluations_total{instance="fine:9106", source="fallback", direction="none"}'

@@ -16,6 +16,12 @@ job "productify-autoscaler" {
   group "agent" {
     count = 1
 
+    # Holds the plugin's state_dir.
+    ephemeral_disk {
+      sticky  = true
+      migrate = true
+    }
+
     network {
       port "http" {
         to = 8081
@@ -82,9 +88,13 @@ job "productify-autoscaler" {
             config = {
               {{ range nomadService 1 (env "NOMAD_ALLOC_ID") "productify-optimizer-tls" }}
               optimizer_url = "https://{{ .Address }}:{{ .Port }}"
+              {{ else }}
+              # No optimizer runs. The plugin needs an address all the same, and then follows the load itself.
+              optimizer_url = "https://127.0.0.1:1"
               {{ end }}
               optimizer_ca_file         = "{{ env "NOMAD_TASK_DIR" }}/optimizer.pem"
               optimizer_tls_server_name = "productify-optimizer"
+              state_dir                 = "{{ env "NOMAD_ALLOC_DIR" }}/data/productify"
             }
           }
         EOT

@@ -68,7 +68,7 @@ public final class PlanJson {
   }
 
   /** The plan holds without them, so floors that cannot be read are none. */
-  private static Optional<Floors> floors(Json floors) {
+  public static Optional<Floors> floors(Json floors) {
     Optional<List<Integer>> counts =
         counts(floors.list("counts")).filter(all -> !all.isEmpty() && all.size() <= MAX_FLOORS);
     try {

@@ -208,8 +208,11 @@ public record Follower(
     State state = held.next();
     boolean staysAtZero = held.count() == 0 && isZeroOfOthers(state, workload);
     int min = mayRaise(state, workload) && !staysAtZero ? limits.min() : 0;
+    int needed =
+        mayRaise(state, workload) && !isZeroOfOthers(state, workload) ? workload.needed() : 0;
     Result result =
         floored(held.atLeast(min, Rule.MIN, "raised to min "), workload, now)
+            .atLeast(needed, Rule.LOAD, "raised for the load to ")
             .atMost(Math.max(limits.max(), workload.current()), Rule.MAX, "capped by max at ");
     State next = state.unplanned(now);
     if (state.desired().isPresent() && workload.current() > 0) {

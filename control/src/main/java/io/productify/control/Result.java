@@ -26,6 +26,7 @@ public record Result(int wanted, String cause, List<Correction> corrections, Sta
     ROLLOUT,
     ZERO,
     FLOOR,
+    LOAD,
     MIN,
     MAX;
 

@@ -9,8 +9,10 @@ import java.util.Set;
  *
  * @param running replicas that run, at least 0
  * @param replicas the count that it is set to; empty if the platform does not show it
+ * @param needed the replicas that its load needs by the capacity of the last plan; 0 if that is not
+ *     known
  */
-public record Workload(int running, OptionalInt replicas, Set<Condition> conditions) {
+public record Workload(int running, OptionalInt replicas, Set<Condition> conditions, int needed) {
 
   /** A fact about a workload. */
   public enum Condition {
@@ -33,19 +35,23 @@ public record Workload(int running, OptionalInt replicas, Set<Condition> conditi
 
   /** Returns a workload of which only the running replicas are known. */
   public static Workload running(int running) {
-    return new Workload(running, OptionalInt.empty(), Set.of());
+    return new Workload(running, OptionalInt.empty(), Set.of(), 0);
   }
 
   /** Returns a workload that is set to a count. */
   public static Workload setTo(int replicas, int running) {
-    return new Workload(running, OptionalInt.of(replicas), Set.of());
+    return new Workload(running, OptionalInt.of(replicas), Set.of(), 0);
   }
 
   /** Returns this workload with a condition, if that holds. */
   public Workload with(Condition condition, boolean holds) {
     Set<Condition> all = EnumSet.of(condition);
     all.addAll(conditions);
-    return holds ? new Workload(running, replicas, all) : this;
+    return holds ? new Workload(running, replicas, all, needed) : this;
+  }
+
+  public Workload needing(int count) {
+    return new Workload(running, replicas, conditions, count);
   }
 
   /** Returns the count that stays if nothing is ordered. */

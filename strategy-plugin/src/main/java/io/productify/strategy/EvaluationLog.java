@@ -48,8 +48,12 @@ final class EvaluationLog {
     meter.get().fellBack(reason);
   }
 
-  void failed(CheckIdentity identity, String failure) {
-    Map<String, Object> fields = namesOf(identity);
+  void failed(Question question, String failure) {
+    Map<String, Object> fields = namesOf(question.identity());
+    question
+        .evaluated()
+        .found()
+        .ifPresent(policy -> fields.put("task_group", policy.name().text()));
     fields.put("failure", failure);
     log.log(Level.WARN, "no fresh plan", fields);
   }

@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The plugin process. It serves until the agent stops it or is gone. After any exit code but 0 the
@@ -47,6 +48,7 @@ public final class Main {
   private static final String ANCESTORS_PROPERTY = "productify.ancestors";
   private static final int HTTP_THREADS = 4;
   private static final int CALL_THREADS = 4;
+  private static final int LOOK_SECONDS = 5;
 
   private Main() {}
 
@@ -125,15 +127,34 @@ public final class Main {
 
   private static List<BindableService> strategy(
       RestartMemory memory, ExecutorService calls, AgentLog log)
-      throws IOException, InvalidConfigException {
+      throws IOException, InvalidConfigException, HandshakeException {
+    long agent = ancestors().getLast();
     AgentConfigParser parser = new AgentConfigParser(System.getenv(), TlsFiles::mistakes);
-    StrategySetup setup = new StrategySetup(parser, httpThreads(), log);
+    StrategySetup setup = new StrategySetup(parser, httpThreads(), log, () -> sourcesOf(agent));
     BaseService base =
         new BaseService(info(PluginType.PLUGIN_TYPE_STRATEGY), setup::configure, memory, log);
     EvaluationLog evaluations = new EvaluationLog(log, setup.meter());
     PredictiveStrategy strategy =
         new PredictiveStrategy(setup.settings(), PredictiveStrategy::now, evaluations);
+    var _ =
+        Executors.newSingleThreadScheduledExecutor(Main::daemon)
+            .scheduleWithFixedDelay(setup::lookAround, 0, LOOK_SECONDS, TimeUnit.SECONDS);
     return List.of(base, new StrategyService(strategy, calls, evaluations));
+  }
+
+  /** Returns the sockets of the JVMs that the agent runs as sources, by their command lines. */
+  private static List<Path> sourcesOf(long agent) {
+    String option = "-D" + DIRECTORY_PROPERTY + "=";
+    return ProcessHandle.of(agent).stream()
+        .flatMap(ProcessHandle::descendants)
+        .flatMap(process -> process.info().arguments().stream())
+        .map(List::of)
+        .filter(arguments -> arguments.contains("source"))
+        .flatMap(List::stream)
+        .filter(argument -> argument.startsWith(option))
+        .distinct()
+        .map(argument -> PluginSocket.pathIn(Path.of(argument.substring(option.length()))))
+        .toList();
   }
 
   private static List<BindableService> source(RestartMemory memory, AgentLog log)

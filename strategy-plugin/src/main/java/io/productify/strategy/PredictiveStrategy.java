@@ -9,12 +9,15 @@ import io.productify.control.Result;
 import io.productify.control.State;
 import io.productify.control.Workload;
 import io.productify.strategy.StrategySetup.Settings;
+import io.productify.strategy.WithoutPlan.Load;
 import io.productify.strategy.nomad.GroupStatus;
+import io.productify.strategy.nomad.JobPolicy;
 import io.productify.strategy.optimizer.CheckStates;
 import io.productify.strategy.optimizer.CheckStates.Changed;
 import io.productify.strategy.optimizer.Optimizer;
 import io.productify.strategy.optimizer.PlanReply;
 import io.productify.strategy.optimizer.PlanReply.Failed;
+import io.productify.strategy.optimizer.PlanReply.Planned;
 import io.productify.strategy.plan.Answer;
 import io.productify.strategy.plan.Answer.Source;
 import io.productify.strategy.plan.Evaluation;
@@ -25,6 +28,7 @@ import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -84,7 +88,13 @@ final class PredictiveStrategy {
   CompletableFuture<Answer> evaluate(Evaluation evaluation) throws InvalidConfigException {
     // Read once, so that a reload during an evaluation does not mix two configurations.
     Settings now = settings.get();
-    StrategyConfig config = now.of(evaluation.block(), odd -> log.odd(evaluation.check(), odd));
+    StrategyConfig config;
+    try {
+      config = now.of(evaluation.block(), odd -> log.odd(evaluation.check(), odd));
+    } catch (InvalidConfigException e) {
+      reportMistake(now, evaluation, e.words());
+      throw e;
+    }
     CheckIdentity identity = CheckIdentity.of(evaluation.check(), config.application());
     if (evaluation.samples().isEmpty()) {
       log.noSamples(evaluation.check());
@@ -100,16 +110,72 @@ final class PredictiveStrategy {
     Moment begun = states.now();
     boolean known = status.isDone();
     return (known ? status : within(deadline.dividedBy(NOMADS_PART), status, Optional.empty()))
-        .thenCompose(group ->
-            follow(
-                new Question(identity, config, evaluation, group),
-                now.optimizer(),
-                known ? deadline : deadline.minus(states.now().since(begun.nanos()))));
+        .thenCompose(group -> {
+          List<JobPolicy> found = now.groups().policiesOf(evaluation);
+          if (found.size() > 1) {
+            return CompletableFuture.completedFuture(
+                ofSeveralJobs(now, evaluation, found).about(namesOf(identity)));
+          }
+          Optional<JobPolicy> policy = found.stream().findAny();
+          StrategyConfig limited = policy.map(JobPolicy::limits).map(config::within).orElse(config);
+          return follow(
+              new Question(identity, limited, evaluation, group, policy),
+              now,
+              known ? deadline : deadline.minus(states.now().since(begun.nanos())));
+        });
   }
 
-  private CompletableFuture<Answer> follow(
-      Question question, Optimizer optimizer, Duration deadline) {
+  /**
+   * The agent does not tell which of the jobs it asks for, and the plan of one could ruin another.
+   */
+  private Answer ofSeveralJobs(Settings now, Evaluation evaluation, List<JobPolicy> found) {
+    String words =
+        "%s and %s have the same check, so the plugin cannot tell them apart: give each check its own name"
+            .formatted(found.get(0).name().text(), found.get(1).name().text());
+    reportMistake(now, evaluation, words);
+    log.fellBack(Kind.REFUSED.label());
+    Answer held = Answer.noChange(evaluation.current(), words);
+    log.answered(held);
+    return held;
+  }
+
+  /** Lets the optimizer show a mistake with its job. Nothing waits for that. */
+  private void reportMistake(Settings now, Evaluation evaluation, String words) {
+    now.ofNames(evaluation.block())
+        .ifPresent(config -> {
+          CheckIdentity identity = CheckIdentity.of(evaluation.check(), config.application());
+          var _ =
+              now.groups()
+                  .statusOf(identity, evaluation, states.now())
+                  .thenAccept(group -> {
+                    Optional<JobPolicy> policy =
+                        now.groups().policiesOf(evaluation).stream().findFirst();
+                    if (policy.isPresent() || group.isPresent()) {
+                      Question question =
+                          new Question(
+                              identity, config.refusedFor(words), evaluation, group, policy);
+                      log.failed(question, words);
+                      now.withoutPlan()
+                          .kept()
+                          .evaluated(question.evaluated(), stateOf(identity, now), states.now());
+                      var _ = now.optimizer().request(question.request(State.NONE, false));
+                    }
+                  });
+        });
+  }
+
+  /** A check that this process has not seen yet begins with what the last one has kept. */
+  private State stateOf(CheckIdentity identity, Settings now) {
+    State known = states.of(identity);
+    return known.equals(State.NONE)
+        ? now.withoutPlan().kept().state(identity, states.now())
+        : known;
+  }
+
+  private CompletableFuture<Answer> follow(Question question, Settings now, Duration deadline) {
     Moment seenAt = states.now();
+    WithoutPlan reserve = now.withoutPlan();
+    states.update(question.identity(), _ -> stateOf(question.identity(), now));
     if (question.group().filter(GroupStatus::changed).isPresent()) {
       boolean ended = question.group().flatMap(GroupStatus::deployment).isEmpty();
       states.update(
@@ -118,13 +184,57 @@ final class PredictiveStrategy {
     State state =
         observe(question.identity(), question.config().follower(), question.workload(), seenAt);
     if (!state.needsPlan(seenAt)) {
-      return CompletableFuture.completedFuture(answer(question, Optional.empty(), seenAt));
+      return CompletableFuture.completedFuture(
+          kept(question, reserve, answer(question, Optional.empty(), Optional.empty(), seenAt)));
     }
-    CompletableFuture<PlanReply> asked = states.ask(question.request(state), optimizer);
+    Optimizer optimizer =
+        request ->
+            now.optimizer()
+                .request(request)
+                .whenComplete((reply, _) -> {
+                  if (reply instanceof Planned planned && !planned.keepsRule()) {
+                    reserve.kept().planned(question.identity(), planned.rule(), states.now());
+                  }
+                });
+    CompletableFuture<PlanReply> asked =
+        states.ask(question.request(state, reserve.source().isPresent()), optimizer);
+    CompletableFuture<Optional<Load>> load =
+        reserve
+            .rule(question, seenAt)
+            .map(rule -> loadUnlessPlanned(asked.copy(), () -> reserve.read(rule), deadline))
+            .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     return (question.config().planning().waitsInLine() && state.step(seenAt).isEmpty()
             ? waitInLine(deadline, asked, question.config())
             : within(deadline, asked, LATE))
-        .thenApply(reply -> answer(question, Optional.of(reply), states.now()));
+        .thenCombine(
+            load,
+            (reply, read) ->
+                kept(
+                    question,
+                    reserve,
+                    answer(
+                        question,
+                        Optional.of(reply),
+                        read.filter(_ -> reserve.rule(question, states.now()).isPresent()),
+                        states.now())));
+  }
+
+  private Answer kept(Question question, WithoutPlan reserve, Answer answer) {
+    reserve.kept().evaluated(question.evaluated(), states.of(question.identity()), states.now());
+    return answer;
+  }
+
+  /** An optimizer that hangs takes the whole deadline, so the load is read in its second half. */
+  private CompletableFuture<Optional<Load>> loadUnlessPlanned(
+      CompletableFuture<PlanReply> asked,
+      Supplier<CompletableFuture<Optional<Load>>> read,
+      Duration deadline) {
+    Duration half = deadline.dividedBy(2);
+    return within(half, asked, LATE)
+        .thenCompose(early ->
+            early instanceof Planned planned && !planned.plan().isBlind()
+                ? CompletableFuture.completedFuture(Optional.empty())
+                : within(half, read.get(), Optional.empty()));
   }
 
   /**
@@ -179,13 +289,15 @@ final class PredictiveStrategy {
 
   /**
    * @param reply empty if the optimizer was not asked
+   * @param load empty unless it was read for lack of a plan
    */
-  private Answer answer(Question question, Optional<PlanReply> reply, Moment now) {
+  private Answer answer(
+      Question question, Optional<PlanReply> reply, Optional<Load> load, Moment now) {
     CheckIdentity identity = question.identity();
     Follower follower = question.config().follower();
-    Workload workload = question.workload();
+    Workload workload = question.workload().needing(load.map(Load::needed).orElse(0));
     Optional<Failed> failed = reply.filter(Failed.class::isInstance).map(Failed.class::cast);
-    failed.ifPresent(failure -> log.failed(identity, failure.words()));
+    failed.ifPresent(failure -> log.failed(question, failure.words()));
     Source source = reply.isPresent() && failed.isEmpty() ? Source.FRESH : Source.CACHED;
     Answer answer =
         states.change(
@@ -203,8 +315,12 @@ final class PredictiveStrategy {
                   step.map(inForce -> Answer.planned(result, inForce, source, workload.current()))
                       .orElseGet(
                           () -> Answer.unplanned(result, failure.words(), workload.current()));
+              Answer explained =
+                  load.filter(_ -> result.isCorrectedBy(Result.Rule.LOAD))
+                      .map(read -> given.noting(read.words()))
+                      .orElse(given);
               return new Changed<>(
-                  withCause(given, follower.resetFrom(state, workload), state), result.next());
+                  withCause(explained, follower.resetFrom(state, workload), state), result.next());
             });
     Answer named = question.forTheAgent(answer).about(namesOf(identity));
     log.answered(named);

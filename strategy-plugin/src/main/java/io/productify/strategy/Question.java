@@ -4,12 +4,14 @@ import io.productify.control.State;
 import io.productify.control.Workload;
 import io.productify.control.Workload.Condition;
 import io.productify.strategy.nomad.GroupStatus;
+import io.productify.strategy.nomad.JobPolicy;
 import io.productify.strategy.optimizer.OptimizeRequest;
 import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
 import io.productify.strategy.plan.Answer;
 import io.productify.strategy.plan.Evaluation;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
+import io.productify.strategy.state.KeptChecks;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,12 +19,19 @@ import java.util.Optional;
  * An evaluation, with all that is known of its task group.
  *
  * @param group empty if only the agent's count is known
+ * @param policy empty unless the check was found inside a job
  */
 record Question(
     CheckIdentity identity,
     StrategyConfig config,
     Evaluation evaluation,
-    Optional<GroupStatus> group) {
+    Optional<GroupStatus> group,
+    Optional<JobPolicy> policy) {
+
+  KeptChecks.Evaluated evaluated() {
+    return new KeptChecks.Evaluated(
+        identity, config, policy.or(() -> group.map(known -> JobPolicy.inAFile(known.name()))));
+  }
 
   Workload workload() {
     return group
@@ -35,7 +44,7 @@ record Question(
   }
 
   /** Where Nomad is read, only the replicas of an order that it has taken are pending. */
-  OptimizeRequest request(State state) {
+  OptimizeRequest request(State state, boolean readsLoad) {
     int running = workload().running();
     boolean refused = state.orderRefused();
     boolean reset = config.follower().resetFrom(state, workload()).isPresent();
@@ -50,7 +59,7 @@ record Question(
                     known.rollingOut(),
                     known.blockedBy(refused)))
             .orElse(new Replicas(running, state.pending(running), refused, reset));
-    return new OptimizeRequest(identity, config, evaluation.samples(), replicas);
+    return new OptimizeRequest(identity, config, evaluation.samples(), replicas, policy, readsLoad);
   }
 
   /** An answer of "no change" repeats the agent's own count, which may be stale. */

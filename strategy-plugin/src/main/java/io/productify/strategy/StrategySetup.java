@@ -15,18 +15,25 @@ import io.productify.strategy.policy.AgentConfigParser;
 import io.productify.strategy.policy.InvalidConfigException;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfigParser;
+import io.productify.strategy.source.AgentsSource;
+import io.productify.strategy.state.KeptChecks;
 import io.productify.strategy.telemetry.AgentLog;
 import io.productify.strategy.telemetry.Level;
 import io.productify.strategy.telemetry.Meter;
 import io.productify.strategy.telemetry.MetricsEndpoint;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Keeps the strategy's settings, which each agent-level configuration replaces. */
 final class StrategySetup {
@@ -40,11 +47,20 @@ final class StrategySetup {
   private final OptimizerLanes lanes = new OptimizerLanes();
   private final AgentLog log;
   private final MetricsEndpoint metrics;
+  private final KeptChecks kept =
+      new KeptChecks(Executors.newSingleThreadExecutor(Main::daemon), this::warn);
+  private final AgentsSource source;
+  private volatile Optional<RemovedJobs> removedJobs = Optional.empty();
   private volatile Settings settings;
   private boolean configured;
 
-  StrategySetup(AgentConfigParser parser, Executor httpThreads, AgentLog log)
+  /**
+   * @param sources looks for the sockets of the agent's sources
+   */
+  StrategySetup(
+      AgentConfigParser parser, Executor httpThreads, AgentLog log, Supplier<List<Path>> sources)
       throws InvalidConfigException {
+    this.source = new AgentsSource(sources, this::warn);
     this.metrics = new MetricsEndpoint(Main.version(), log);
     this.parser = parser;
     this.httpThreads = httpThreads;
@@ -60,6 +76,16 @@ final class StrategySetup {
   /** Returns a supplier of the metrics: {@link Meter#NONE} while they are off. */
   Supplier<Meter> meter() {
     return metrics::meter;
+  }
+
+  /** Does what no evaluation asks for. It blocks, and is called every few seconds. */
+  void lookAround() {
+    try {
+      source.find();
+      removedJobs.ifPresent(jobs -> jobs.look(PredictiveStrategy.now()));
+    } catch (RuntimeException e) {
+      log.log(Level.ERROR, "the search for the source and for removed jobs has failed", e);
+    }
   }
 
   void configure(Map<String, String> config) throws InvalidConfigException {
@@ -80,6 +106,7 @@ final class StrategySetup {
     }
     settings = settingsFor(next, groupsOf(config));
     configured = true;
+    kept.keepIn(next.stateDirectory(), PredictiveStrategy.now());
     log.setThreshold(Level.named(next.logLevel()));
     metrics.listenAt(next.metrics());
     next.warnings().forEach(warning -> warn("odd configuration: " + warning));
@@ -114,12 +141,24 @@ final class StrategySetup {
       RenewedHttpClient http =
           new RenewedHttpClient(
               config.tls(), HttpOptimizer.LONGEST_ATTEMPT, httpThreads, this::warn);
-      Optimizer optimizer =
+      HttpOptimizer optimizer =
           new HttpOptimizer(
               lanes,
               deadline -> new OptimizerConnection(http, HttpOptimizer.timeouts(deadline)),
               this::warn);
-      return new Settings(config, optimizer.countedBy(meter()), groups);
+      Settings next =
+          new Settings(config, optimizer.countedBy(meter()), groups, new WithoutPlan(kept, source));
+      // After a restart only the agent's own optimizer is known, because no file holds a token.
+      Predicate<KeptChecks.Entry> report =
+          gone ->
+              gone.config()
+                  .or(() -> next.ofNames(Map.of()))
+                  .map(last ->
+                      optimizer.reportRemoved(
+                          gone.kept().identity(), gone.kept().policy().orElseThrow(), last))
+                  .orElse(true);
+      removedJobs = Optional.of(new RemovedJobs(kept, groups, report));
+      return next;
     } catch (TlsFiles.InvalidException e) {
       throw new InvalidConfigException(AgentConfigParser.WHERE, e.mistakes());
     }
@@ -136,15 +175,30 @@ final class StrategySetup {
   static final class Settings {
 
     private static final int MAX_BLOCKS = 10_000;
+    private static final Pattern NAMES =
+        Pattern.compile(
+            "load(_matchers)?|app|metric_app_name|namespace|job|group|task|optimizer_.*");
 
     private final AgentConfig agent;
     private final StrategyConfigParser parser;
     private final Optimizer optimizer;
     private final TaskGroups groups;
+    private final WithoutPlan withoutPlan;
     private final Map<Map<String, String>, StrategyConfig> blocks =
         new LinkedHashMap<>(16, 0.75f, true);
 
+    /** Creates the settings of a plugin that has no source and no state directory. */
     Settings(AgentConfig agent, Optimizer optimizer, TaskGroups groups) {
+      this(
+          agent,
+          optimizer,
+          groups,
+          new WithoutPlan(
+              new KeptChecks(Runnable::run, _ -> {}), new AgentsSource(List::of, _ -> {})));
+    }
+
+    Settings(AgentConfig agent, Optimizer optimizer, TaskGroups groups, WithoutPlan withoutPlan) {
+      this.withoutPlan = withoutPlan;
       this.groups = groups;
       this.agent = agent;
       this.parser = new StrategyConfigParser(agent);
@@ -158,6 +212,31 @@ final class StrategySetup {
 
     TaskGroups groups() {
       return groups;
+    }
+
+    WithoutPlan withoutPlan() {
+      return withoutPlan;
+    }
+
+    /**
+     * Returns what is valid of the names and the optimizer in a block with mistakes; empty if it
+     * leaves no optimizer.
+     */
+    Optional<StrategyConfig> ofNames(Map<String, String> block) {
+      Map<String, String> names = new HashMap<>(block);
+      names.keySet().removeIf(key -> !NAMES.matcher(key).matches());
+      Map<String, String> unnamed = new HashMap<>(names);
+      unnamed.keySet().removeIf(key -> !key.startsWith("optimizer_"));
+      unnamed.put("app", "unnamed");
+      return parsed(names).or(() -> parsed(unnamed));
+    }
+
+    private Optional<StrategyConfig> parsed(Map<String, String> block) {
+      try {
+        return Optional.of(parser.parse(block));
+      } catch (InvalidConfigException e) {
+        return Optional.empty();
+      }
     }
 
     /**

@@ -50,7 +50,7 @@ class BaseServiceTest {
   private static StrategySetup setup(Map<String, String> environment) {
     try {
       return new StrategySetup(
-          new AgentConfigParser(environment, tls -> List.of()), Runnable::run, LOG);
+          new AgentConfigParser(environment, tls -> List.of()), Runnable::run, LOG, List::of);
     } catch (Exception e) {
       throw new IllegalArgumentException(e);
     }

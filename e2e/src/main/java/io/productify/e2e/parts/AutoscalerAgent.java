@@ -65,6 +65,7 @@ public final class AutoscalerAgent {
             .setText("log_level", "TRACE")
             .setText("plugin_dir", scene.parts().pluginDirectory().toString())
             .setText("dir", scene.path("agent/policies").toString())
+            .setText("state_dir", scene.path("agent/state").toString())
             .set("bind_port", Integer.toString(port))
             .setText("bind_address", "127.0.0.1")
             .replace("http://127.0.0.1:4646", to.nomad())

@@ -273,6 +273,7 @@ class CompositionTest {
               .setText("bind_address", "127.0.0.1")
               .set("bind_port", Integer.toString(FreePorts.next()))
               .setText("metrics_addr", metrics)
+              .setText("state_dir", scene.path("state").toString())
               .replace("host.docker.internal:4646", nobody);
       String file = scene.write("agent.hcl", configuration.text()).toString();
       ChildProcess agent =

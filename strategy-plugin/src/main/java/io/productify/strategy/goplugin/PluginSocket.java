@@ -45,6 +45,11 @@ public final class PluginSocket {
 
   /** Returns the socket's path. */
   public Path path() {
+    return pathIn(directory);
+  }
+
+  /** Returns the path of the socket of a launcher's directory. */
+  public static Path pathIn(Path directory) {
     return directory.resolve("s");
   }
 

@@ -1,7 +1,6 @@
 package io.productify.strategy.nomad;
 
 import io.productify.client.Failure;
-import io.productify.control.Limits;
 import io.productify.control.Moment;
 import io.productify.strategy.plan.Evaluation;
 import io.productify.strategy.policy.GroupName;
@@ -58,8 +57,9 @@ public final class NomadGroups implements TaskGroups {
 
   private Optional<GroupStatus> read(CheckIdentity identity, Evaluation evaluation, Moment now) {
     try {
-      ScalingPolicies.Target target = targetOf(identity, policies.targetsOf(evaluation, now));
-      return watchOf(identity, target.name()).look(evaluation.current(), target.max(), now);
+      JobPolicy target = targetOf(identity, policies.targetsOf(evaluation, now));
+      return watchOf(identity, target.name())
+          .look(evaluation.current(), target.limits().max(), now);
     } catch (RuntimeException e) {
       warnSeldom(Failure.explain(e), now);
       return Optional.empty();
@@ -68,15 +68,29 @@ public final class NomadGroups implements TaskGroups {
     }
   }
 
-  private ScalingPolicies.Target targetOf(
-      CheckIdentity identity, List<ScalingPolicies.Target> found) {
+  @Override
+  public List<JobPolicy> policiesOf(Evaluation evaluation) {
+    return policies.lastFound(evaluation);
+  }
+
+  @Override
+  public boolean isRemoved(JobPolicy policy, Moment now) {
+    try {
+      return policies.isRemoved(policy, now);
+    } catch (Failure e) {
+      warnSeldom(Failure.explain(e), now);
+      return false;
+    }
+  }
+
+  private JobPolicy targetOf(CheckIdentity identity, List<JobPolicy> found) {
     if (found.size() == 1) {
       return found.get(0);
     }
     return identity
         .namedGroup()
         .filter(any -> found.isEmpty())
-        .map(name -> new ScalingPolicies.Target(name, Limits.NO_MAX))
+        .map(JobPolicy::inAFile)
         .orElseThrow(() ->
             policies
                 .failure()

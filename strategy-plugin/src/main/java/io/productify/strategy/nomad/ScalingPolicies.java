@@ -8,6 +8,7 @@ import io.productify.control.Limits;
 import io.productify.control.Moment;
 import io.productify.strategy.plan.Evaluation;
 import io.productify.strategy.policy.GroupName;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,7 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -36,18 +41,21 @@ final class ScalingPolicies {
   /** Checks wait for a pass, so it ends after so many requests without an answer. */
   private static final int MOST_UNANSWERED = 3;
 
+  private static final int NOT_FOUND = 404;
+  private static final int MAX_CHECKS = 10_000;
+  private static final Pattern SHORT_QUERY =
+      Pattern.compile("(sum|avg|min|max)_(cpu|memory)(-allocated)?");
+
   private final NomadApi nomad;
   private final String namespace;
   private final Consumer<String> warn;
   private final Map<String, Policy> byId = new HashMap<>();
+  private final Map<String, List<JobPolicy>> lastFound = new ConcurrentHashMap<>();
   private final Map<String, RetryPause> unreadById = new HashMap<>();
   private final Set<String> warnedNamespaces = new HashSet<>();
   private Optional<Moment> listed = Optional.empty();
   private RetryPause listPause = RetryPause.NONE;
   private Optional<Failure> failure = Optional.empty();
-
-  /** A task group, and the highest count that its policy allows. */
-  record Target(GroupName name, int max) {}
 
   /** An entry of the list. */
   private record Stub(String id, long modifyIndex, GroupName name) {
@@ -61,15 +69,18 @@ final class ScalingPolicies {
     }
   }
 
-  private record Policy(long modifyIndex, Target target, Set<Key> checks) {}
+  private record Policy(Stub stub, Limits limits, Set<String> checks) {}
 
-  private record Key(String check, String query, Map<String, String> names) {
+  /** Returns a digest of all by which a check is found. */
+  private static String key(String check, String query, Map<String, String> block) {
+    Map<String, String> names = new TreeMap<>(block);
+    names.keySet().retainAll(NAMES);
+    byte[] all = Json.of(List.of(check, query, names)).toString().getBytes(StandardCharsets.UTF_8);
+    return UUID.nameUUIDFromBytes(all).toString();
+  }
 
-    static Key of(String check, String query, Map<String, String> block) {
-      Map<String, String> names = new HashMap<>(block);
-      names.keySet().retainAll(NAMES);
-      return new Key(check, query, names);
-    }
+  private static String key(Evaluation evaluation) {
+    return key(evaluation.check().name(), evaluation.check().query(), evaluation.block());
   }
 
   /**
@@ -81,10 +92,65 @@ final class ScalingPolicies {
     this.namespace = namespace;
   }
 
-  /** Returns the targets of all policies that have such a check. */
-  synchronized List<Target> targetsOf(Evaluation evaluation, Moment now) {
-    Key key = Key.of(evaluation.check().name(), evaluation.check().query(), evaluation.block());
-    if (listed.filter(then -> now.since(then.nanos()).compareTo(FRESH) < 0).isEmpty()
+  /**
+   * Returns all policies that have such a check. A check that is new may be newer than the list.
+   */
+  synchronized List<JobPolicy> targetsOf(Evaluation evaluation, Moment now) {
+    String key = key(evaluation);
+    listIfOlder(
+        lastFound.containsKey(key) || !having(key).isEmpty() ? FRESH : Duration.ofNanos(1), now);
+    List<JobPolicy> found = having(key);
+    if (lastFound.size() > MAX_CHECKS) {
+      lastFound.clear();
+    }
+    lastFound.merge(key, found, (before, _) -> found.isEmpty() ? before : found);
+    return found;
+  }
+
+  private List<JobPolicy> having(String key) {
+    return byId.values().stream()
+        .filter(policy -> policy.checks.contains(key))
+        .map(policy -> new JobPolicy(policy.stub.id, policy.stub.name, policy.limits, key))
+        .sorted(Comparator.comparing(policy -> policy.name().text()))
+        .toList();
+  }
+
+  /** The agent may still evaluate a check that has left its policy. Never blocks. */
+  List<JobPolicy> lastFound(Evaluation evaluation) {
+    return lastFound.getOrDefault(key(evaluation), List.of());
+  }
+
+  /**
+   * A list also lacks the policies that the token may not see, so only an answer on this one
+   * counts.
+   */
+  boolean isRemoved(JobPolicy policy, Moment now) {
+    if (!policy.isInAFile() && isListed(policy, now)) {
+      return false;
+    }
+    String path =
+        policy.isInAFile()
+            ? "/v1/job/%s/scale?namespace=%s"
+                .formatted(
+                    NomadApi.escaped(policy.name().job()),
+                    NomadApi.escaped(policy.name().namespace()))
+            : path(policy.id(), policy.name());
+    Http.Answer answer = nomad.get(path);
+    Json body = answer.body();
+    return answer.status() == NOT_FOUND
+        || body.is("JobStopped")
+        || (body.has("Enabled")
+            && !(body.is("Enabled") && checks(body, policy.name()).contains(policy.check())));
+  }
+
+  private synchronized boolean isListed(JobPolicy policy, Moment now) {
+    listIfOlder(FRESH, now);
+    Policy known = byId.get(policy.id());
+    return failure.isPresent() || (known != null && known.checks.contains(policy.check()));
+  }
+
+  private void listIfOlder(Duration age, Moment now) {
+    if (listed.filter(then -> now.since(then.nanos()).compareTo(age) < 0).isEmpty()
         && listPause.isOver(now)) {
       listed = Optional.of(now);
       try {
@@ -96,10 +162,6 @@ final class ScalingPolicies {
         listPause = listPause.after(now);
       }
     }
-    return byId.values().stream()
-        .filter(policy -> policy.checks.contains(key))
-        .map(Policy::target)
-        .toList();
   }
 
   /** Returns why the last list is missing. */
@@ -138,7 +200,7 @@ final class ScalingPolicies {
 
   private boolean isCurrent(Stub stub) {
     Policy known = byId.get(stub.id);
-    return known != null && known.modifyIndex == stub.modifyIndex;
+    return known != null && known.stub.modifyIndex == stub.modifyIndex;
   }
 
   private RetryPause pauseOf(Stub stub) {
@@ -147,9 +209,7 @@ final class ScalingPolicies {
 
   /** Reads one policy, and returns whether Nomad has answered at all. */
   private boolean read(Stub stub, Moment now) {
-    String path =
-        "/v1/scaling/policy/%s?namespace=%s"
-            .formatted(NomadApi.escaped(stub.id), NomadApi.escaped(stub.name.namespace()));
+    String path = path(stub.id, stub.name);
     boolean answered = false;
     try {
       Http.Answer answer = nomad.get(path);
@@ -167,18 +227,34 @@ final class ScalingPolicies {
     return answered;
   }
 
+  private static String path(String id, GroupName name) {
+    return "/v1/scaling/policy/%s?namespace=%s"
+        .formatted(NomadApi.escaped(id), NomadApi.escaped(name.namespace()));
+  }
+
   private static Policy parse(Stub stub, Json policy) {
-    Set<Key> checks = new HashSet<>();
-    blocks(policy.at("Policy/check"))
-        .forEach((label, check) ->
-            blocks(check.at("strategy"))
-                .values()
-                .forEach(
-                    strategy -> checks.add(Key.of(label, check.text("query"), strategy.texts()))));
+    int max = Math.clamp(policy.number("Max"), 0, Limits.MAX_COUNT);
     return new Policy(
-        stub.modifyIndex,
-        new Target(stub.name, (int) Math.min(Limits.NO_MAX, policy.number("Max"))),
-        checks);
+        stub, Limits.of(Math.clamp(policy.number("Min"), 0, max), max), checks(policy, stub.name));
+  }
+
+  /** The agent expands a short query of its Nomad APM before the plugin sees it. */
+  private static Set<String> checks(Json policy, GroupName name) {
+    Set<String> checks = new HashSet<>();
+    blocks(policy.at("Policy/check"))
+        .forEach((label, check) -> {
+          String query = check.text("query");
+          String expanded =
+              "taskgroup_%s/%s/%s@%s".formatted(query, name.group(), name.job(), name.namespace());
+          for (Json strategy : blocks(check.at("strategy")).values()) {
+            checks.add(
+                key(
+                    label,
+                    SHORT_QUERY.matcher(query).matches() ? expanded : query,
+                    strategy.texts()));
+          }
+        });
+    return checks;
   }
 
   /** Nomad writes blocks of HCL as {@code [{"label": [{...}]}]}. */

@@ -1,19 +1,27 @@
 package io.productify.strategy.optimizer;
 
+import io.productify.client.CallFailure;
+import io.productify.client.Json;
 import io.productify.client.OptimizerConnection;
 import io.productify.client.OptimizerConnection.Call;
 import io.productify.client.OptimizerConnection.Timeouts;
 import io.productify.client.PlanJson;
+import io.productify.control.Plan;
+import io.productify.strategy.nomad.JobPolicy;
 import io.productify.strategy.optimizer.PlanReply.Failed;
 import io.productify.strategy.optimizer.PlanReply.Planned;
+import io.productify.strategy.plan.LoadRule;
 import io.productify.strategy.policy.StrategyConfig;
+import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Asks the optimizer of a check, through the lane of its address.
@@ -54,13 +62,8 @@ public record HttpOptimizer(
   @Override
   public CompletableFuture<PlanReply> request(OptimizeRequest request) {
     StrategyConfig config = request.config();
-    Application application = request.identity().application();
-    Call call =
-        new Call(
-            config.optimizeUri(),
-            OptimizerConnection.application(application.group(), application.name()),
-            () -> config.token(warn),
-            () -> RequestJson.write(request));
+    URI url = URI.create(config.optimizeUri() + (request.readsLoad() ? "?load_rule=true" : ""));
+    Call call = call(url, request.identity(), config, () -> RequestJson.write(request));
     return lanes.ask(
         config.optimizerOrigin(),
         request.identity(),
@@ -69,8 +72,41 @@ public record HttpOptimizer(
             connections
                 .apply(config.planning().runDeadline())
                 .post(call, thread)
-                .<PlanReply>thenApply(
-                    answer -> new Planned(PlanJson.read(answer, config.planning().cacheSeconds())))
+                .<PlanReply>thenApply(answer -> planned(answer, config))
                 .exceptionally(Failed::of));
+  }
+
+  private static Planned planned(Json answer, StrategyConfig config) {
+    Plan plan = PlanJson.read(answer, config.planning().cacheSeconds());
+    return new Planned(
+        plan, LoadRule.read(answer.at("load_rule")), plan.isBlind() && !answer.has("load_rule"));
+  }
+
+  /**
+   * Says that Nomad no longer has a check, and returns whether that needs no further attempt. It
+   * blocks.
+   */
+  public boolean reportRemoved(CheckIdentity identity, JobPolicy policy, StrategyConfig config) {
+    Call call =
+        call(
+            config.optimizeUri().resolve("events"),
+            identity,
+            config,
+            () -> RequestJson.removed(identity, policy));
+    return connections
+        .apply(config.planning().runDeadline())
+        .post(call, Runnable::run)
+        .handle(
+            (_, fault) -> fault == null || CallFailure.of(fault).kind() == CallFailure.Kind.REFUSED)
+        .join();
+  }
+
+  private Call call(URI url, CheckIdentity identity, StrategyConfig config, Supplier<String> body) {
+    Application application = identity.application();
+    return new Call(
+        url,
+        OptimizerConnection.application(application.group(), application.name()),
+        () -> config.token(warn),
+        body);
   }
 }

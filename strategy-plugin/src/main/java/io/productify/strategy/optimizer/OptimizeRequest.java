@@ -1,5 +1,6 @@
 package io.productify.strategy.optimizer;
 
+import io.productify.strategy.nomad.JobPolicy;
 import io.productify.strategy.plan.Evaluation.Sample;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
@@ -13,9 +14,22 @@ import java.util.Optional;
  * @param config the check's configuration
  * @param samples the samples that came with the evaluation, oldest first
  * @param replicas the application's replicas
+ * @param policy empty unless the check was found inside a job
+ * @param readsLoad whether the plugin could follow a {@code LoadRule}
  */
 public record OptimizeRequest(
-    CheckIdentity identity, StrategyConfig config, List<Sample> samples, Replicas replicas) {
+    CheckIdentity identity,
+    StrategyConfig config,
+    List<Sample> samples,
+    Replicas replicas,
+    Optional<JobPolicy> policy,
+    boolean readsLoad) {
+
+  /** Creates the request of a plugin that reads neither Nomad nor Prometheus. */
+  public OptimizeRequest(
+      CheckIdentity identity, StrategyConfig config, List<Sample> samples, Replicas replicas) {
+    this(identity, config, samples, replicas, Optional.empty(), false);
+  }
 
   /**
    * The application's replicas.

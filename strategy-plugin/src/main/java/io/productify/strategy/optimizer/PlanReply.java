@@ -4,6 +4,8 @@ import io.productify.client.CallFailure;
 import io.productify.client.CallFailure.Kind;
 import io.productify.client.Failure;
 import io.productify.control.Plan;
+import io.productify.strategy.plan.LoadRule;
+import java.util.Optional;
 
 /** The result of a request for a plan. */
 public sealed interface PlanReply {
@@ -12,8 +14,15 @@ public sealed interface PlanReply {
    * A plan.
    *
    * @param plan the plan, already validated
+   * @param rule for the time after it
+   * @param keepsRule whether the last rule stays instead, because the optimizer could not plan
    */
-  record Planned(Plan plan) implements PlanReply {}
+  record Planned(Plan plan, Optional<LoadRule> rule, boolean keepsRule) implements PlanReply {
+
+    public Planned(Plan plan) {
+      this(plan, Optional.empty(), plan.isBlind());
+    }
+  }
 
   /**
    * No plan.

@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import io.productify.client.Json;
 import io.productify.client.PlainText;
 import io.productify.control.Limits;
+import io.productify.strategy.nomad.JobPolicy;
 import io.productify.strategy.optimizer.OptimizeRequest.Replicas;
 import io.productify.strategy.plan.Evaluation.Check;
 import io.productify.strategy.plan.Evaluation.Sample;
@@ -13,6 +14,7 @@ import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
 import io.productify.strategy.policy.StrategyConfig.Planning;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes the body of {@code POST /optimize} (docs/contract/optimize-request-full.json). Values from
@@ -25,6 +27,7 @@ final class RequestJson {
 
   static final int MAX_LABEL_LENGTH = 256;
   static final int MAX_QUERY_LENGTH = 4096;
+  private static final int MAX_MISTAKE_LENGTH = 1000;
 
   private static final String NO_NAME = "-";
 
@@ -33,7 +36,13 @@ final class RequestJson {
   static String write(OptimizeRequest request) {
     Planning planning = request.config().planning();
     JsonObject body = new JsonObject();
-    body.add("check", check(request.identity()));
+    body.add("check", check(request.identity(), request.policy()));
+    addIfSet(
+        body,
+        "mistake",
+        PlainText.cut(
+            PlainText.oneLine(String.join("; ", request.config().misspelled())),
+            MAX_MISTAKE_LENGTH));
     addCounts(body, request.config(), request.replicas());
     body.add("metrics", metrics(newest(request.samples(), MAX_SAMPLES)));
     body.addProperty("cache_size", planning.cacheSeconds());
@@ -44,7 +53,16 @@ final class RequestJson {
     return body.toString();
   }
 
-  private static JsonObject check(CheckIdentity identity) {
+  /** Writes the body of {@code POST /events} for a check that Nomad no longer has. */
+  static String removed(CheckIdentity identity, JobPolicy policy) {
+    JsonObject body = new JsonObject();
+    body.add("check", check(identity, Optional.of(policy)));
+    body.addProperty("reason", "Nomad no longer has this check of " + label(policy.name().text()));
+    body.addProperty("removed", true);
+    return body.toString();
+  }
+
+  private static JsonObject check(CheckIdentity identity, Optional<JobPolicy> policy) {
     Check check = identity.check();
     Application application = identity.application();
     String name = label(check.name());
@@ -59,6 +77,14 @@ final class RequestJson {
     addIfSet(json, "load_matchers", application.loadMatchers());
     addIfSet(json, "namespace", application.namespace());
     addIfSet(json, "job", application.job());
+    policy
+        .filter(known -> !known.isInAFile())
+        .ifPresent(known -> {
+          json.addProperty("policy_id", label(known.id()));
+          json.addProperty("nomad_namespace", label(known.name().namespace()));
+          json.addProperty("nomad_job", label(known.name().job()));
+          json.addProperty("nomad_group", label(known.name().group()));
+        });
     return json;
   }
 

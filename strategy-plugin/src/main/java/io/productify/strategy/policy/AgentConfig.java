@@ -5,6 +5,7 @@ import io.productify.client.Tls;
 import io.productify.strategy.policy.StrategyConfig.Credential;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ import java.util.TreeSet;
  * @param tls files for https
  * @param logLevel name of the lowest level to log
  * @param metrics address of the metrics endpoint, not resolved; absent if it is off
+ * @param stateDirectory keeps what the checks need without a plan over a restart
  * @param warnings settings that are valid but probably a mistake
  */
 public record AgentConfig(
@@ -29,6 +31,7 @@ public record AgentConfig(
     Tls tls,
     String logLevel,
     Optional<InetSocketAddress> metrics,
+    Optional<Path> stateDirectory,
     List<String> warnings) {
 
   /** The configuration before the agent has sent one. */
@@ -39,6 +42,7 @@ public record AgentConfig(
           false,
           Tls.DEFAULT,
           "debug",
+          Optional.empty(),
           Optional.empty(),
           List.of());
 

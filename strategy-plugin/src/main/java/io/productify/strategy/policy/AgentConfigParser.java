@@ -22,6 +22,7 @@ public final class AgentConfigParser {
 
   private static final String CLIENT_CERT = "optimizer_client_cert";
   private static final String CLIENT_KEY = "optimizer_client_key";
+  private static final Pattern DIRECTORY = Pattern.compile("/[\\x20-\\x7e]{0,1023}");
   private static final Pattern LEVEL =
       Pattern.compile("trace|debug|info|warn|error", Pattern.CASE_INSENSITIVE);
   private static final Pattern ADDRESS =
@@ -59,11 +60,13 @@ public final class AgentConfigParser {
             .matching("log_level", LEVEL, "must be trace, debug, info, warn or error")
             .orElse("debug");
     Optional<InetSocketAddress> metrics = metricsAddress(block);
+    Optional<Path> state =
+        block.matching("state_dir", DIRECTORY, "must be an absolute path").map(Path::of);
     if (!block.mistakes().isEmpty()) {
       throw new InvalidConfigException(WHERE, block.mistakes());
     }
     return new AgentConfig(
-        url, credential, insecureAllowed, tls, logLevel, metrics, warnings(block));
+        url, credential, insecureAllowed, tls, logLevel, metrics, state, warnings(block));
   }
 
   private Optional<URI> environmentUrl(ConfigBlock block) {

@@ -11,6 +11,9 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,6 +33,7 @@ import java.util.regex.Pattern;
  * @param optimizerUrl base address of the optimizer, http or https
  * @param credential bearer token for the optimizer
  * @param warnings settings that are valid but probably a mistake
+ * @param misspelled those of the warnings for which a check gets no plan
  */
 public record StrategyConfig(
     Application application,
@@ -37,7 +41,43 @@ public record StrategyConfig(
     Planning planning,
     URI optimizerUrl,
     Optional<Credential> credential,
-    List<String> warnings) {
+    List<String> warnings,
+    List<String> misspelled) {
+
+  /** Returns these settings within the limits of the policy around them. */
+  public StrategyConfig within(Limits outer) {
+    Limits both =
+        new Limits(
+            Math.clamp(limits().min(), outer.min(), outer.max()),
+            Math.clamp(limits().max(), outer.min(), outer.max()));
+    return new StrategyConfig(
+        application,
+        new Follower(follower.platform(), both, follower.stabilization(), follower.settings()),
+        planning,
+        optimizerUrl,
+        credential,
+        warnings,
+        misspelled);
+  }
+
+  /** Returns the settings with which to tell the optimizer of a mistake. */
+  public StrategyConfig refusedFor(String mistake) {
+    return new StrategyConfig(
+        application, follower, planning, optimizerUrl, credential, warnings, List.of(mistake));
+  }
+
+  /**
+   * Tells whether the block itself pauses scale-ups. An end that cannot be read pauses them too.
+   */
+  public boolean pausesScaleUps(Instant now) {
+    Object pause = planning.overrides().getOrDefault("pause_scale_up", false);
+    try {
+      return !pause.equals(false)
+          && now.isBefore(OffsetDateTime.parse(pause.toString()).toInstant());
+    } catch (DateTimeParseException e) {
+      return true;
+    }
+  }
 
   /** Returns the check's smallest and largest count. */
   public Limits limits() {

@@ -2,6 +2,7 @@ package io.productify.strategy.policy;
 
 import io.productify.control.Follower;
 import io.productify.control.Limits;
+import io.productify.control.NearestName;
 import io.productify.control.Platform;
 import io.productify.control.Platform.OrderTiming;
 import io.productify.control.Stabilizer.Side;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
 public final class StrategyConfigParser {
 
   private static final String OVERRIDE = "override_";
+  private static final double NEAR_MISS = 0.8;
 
   /** A startup delay of so many steps was probably meant in seconds. */
   private static final BigDecimal MANY_STEPS = BigDecimal.valueOf(30);
@@ -66,7 +68,15 @@ public final class StrategyConfigParser {
         planning,
         url.orElseThrow(),
         credential,
-        warnings(block, planning, credential.isPresent()));
+        warnings(block, planning, credential.isPresent()),
+        block.unreadKeys().filter(key -> isMisspelled(key, values)).map(block::unknown).toList());
+  }
+
+  /** A plan without such a setting would be another one than its author wants. */
+  private static boolean isMisspelled(String key, Map<String, String> values) {
+    return Stream.concat(OverrideKeys.ALL.stream(), Stream.of("load_matchers"))
+        .anyMatch(
+            known -> !values.containsKey(known) && NearestName.similarity(key, known) >= NEAR_MISS);
   }
 
   private static Optional<Application> application(ConfigBlock block) {
@@ -197,7 +207,7 @@ public final class StrategyConfigParser {
       warnings.add(
           String.join(" and ", missing)
               + (missing.size() > 1 ? " are" : " is")
-              + " not set: the agent does not pass on the policy's own limits, so a missing min is"
+              + " not set: a policy in a job has the limits of its scaling block, but in a file a missing min is"
               + " 0 and a missing max means no limit");
     }
     if (!withToken) {

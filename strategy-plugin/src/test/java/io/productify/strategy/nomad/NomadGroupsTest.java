@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.client.Failure;
 import io.productify.client.Http;
 import io.productify.client.Json;
+import io.productify.control.Limits;
 import io.productify.control.Moment;
 import io.productify.strategy.plan.Evaluation;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
@@ -58,7 +59,8 @@ class NomadGroupsTest {
     if (SILENCE.equals(body)) {
       throw new Failure("it does not respond");
     }
-    return new Http.Answer(body == null ? 403 : 200, Json.parse(String.valueOf(body)));
+    return new Http.Answer(
+        body == null ? 403 : body.equals("gone") ? 404 : 200, Json.parse(String.valueOf(body)));
   }
 
   @BeforeEach
@@ -248,6 +250,45 @@ class NomadGroupsTest {
 
   private void evaluateForMinutes(int minutes) {
     IntStream.range(0, 6 * minutes).forEach(any -> after(10));
+  }
+
+  private JobPolicy found(Evaluation.Check check, Map<String, String> block) {
+    now = now.plusMillis(1);
+    Evaluation evaluation = new Evaluation(check, block, List.of(), 8);
+    groups.statusOf(new CheckIdentity(check, application), evaluation, Moment.of(now)).join();
+    return groups.policiesOf(evaluation).getFirst();
+  }
+
+  @Test
+  void anEditedCheckIsFoundAtOnceAndItsLastVersionStaysKnown() {
+    list(Stream.of("a, ModifyIndex: 2"));
+    answers.put(
+        POLICY + "a",
+        "{Min: 2, Max: 9, Policy: {check: [{cpu: [{query: avg_cpu, strategy: [{any: [{load: cpu}]}]}]}]}}");
+    Evaluation.Check expanded =
+        new Evaluation.Check("cpu", "nomad-apm", "taskgroup_avg_cpu/web/shop@prod");
+
+    assertThat(found(expanded, Map.of("load", "cpu")).limits()).isEqualTo(new Limits(2, 9));
+    assertThat(found(CHECK, Map.of("load", "traefik:shop")).id()).isEqualTo("a");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "gone | true",
+        "{Enabled: false} | true",
+        "{Enabled: true} | true",
+        " | false",
+        "no answer | false"
+      })
+  void aCheckIsRemovedOnlyIfNomadSaysSoOfItsPolicy(@Nullable String answer, boolean removed) {
+    JobPolicy policy = found(CHECK, Map.of("load", "traefik:shop"));
+    assertThat(groups.isRemoved(policy, Moment.of(now))).isFalse();
+    answers.put(POLICIES, "[]");
+    answers.compute(POLICY + "a", (_, _) -> answer);
+
+    assertThat(groups.isRemoved(policy, Moment.of(now.plusSeconds(20)))).isEqualTo(removed);
   }
 
   @Test

@@ -66,7 +66,12 @@ public final class BoundedMap<K, V> extends AbstractMap<K, V> {
 
   /** Returns a map that drops an entry only when it is full, for what must outlast a long pause. */
   public static <K, V> Map<K, V> keepingIdleEntries(int capacity) {
-    return new BoundedMap<>(capacity, Long.MAX_VALUE, dropped -> {});
+    return keepingIdleEntries(capacity, dropped -> {});
+  }
+
+  /** Returns such a map that also reports the values it drops. */
+  public static <K, V> Map<K, V> keepingIdleEntries(int capacity, Consumer<V> onDrop) {
+    return new BoundedMap<>(capacity, Long.MAX_VALUE, onDrop);
   }
 
   @Override

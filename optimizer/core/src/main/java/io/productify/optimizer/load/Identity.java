@@ -68,11 +68,33 @@ public record Identity(
             job,
             load.map(NamedLoad::source).orElse(""),
             load.map(NamedLoad::name).orElse(""),
-            matchers.stream()
-                .map(matcher -> matcher.label() + " " + matcher.operator() + " " + matcher.value())
-                .sorted()
-                .collect(Collectors.joining("\n")));
+            matchersText());
     return inRoute(readable) + "~" + digest(all);
+  }
+
+  private String matchersText() {
+    return matchers.stream()
+        .map(matcher -> matcher.label() + " " + matcher.operator() + " " + matcher.value())
+        .sorted()
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Returns eight hexadecimal digits that tell its matchers from others, in any order. */
+  public String matchersDigest() {
+    return digest(matchersText());
+  }
+
+  /**
+   * Returns a text that tells its load and its own name from others. It is stored, so its form must
+   * not change.
+   */
+  public String loadDigest() {
+    boolean implied = load.filter(named -> nameFor(named, job).equals(name)).isPresent();
+    return digest(
+        String.join(
+            "\n",
+            implied ? "" : name,
+            load.map(named -> named.source() + ":" + named.name()).orElse("")));
   }
 
   private static String digest(String text) {
@@ -83,7 +105,8 @@ public record Identity(
     return UUID.nameUUIDFromBytes(bytes).toString().substring(0, 8);
   }
 
-  private static String inRoute(String text) {
+  /** Replaces the characters that a route cannot hold. */
+  public static String inRoute(String text) {
     return NOT_IN_ROUTE.matcher(text).replaceAll("_");
   }
 

@@ -30,6 +30,11 @@ public interface MetricsSource {
     return false;
   }
 
+  /** Returns a query that gives the load of a target as one number; empty until that was read. */
+  default Optional<String> loadQuery(ScalingTarget target) {
+    return Optional.empty();
+  }
+
   default boolean isQueue(ScalingTarget target) {
     return false;
   }

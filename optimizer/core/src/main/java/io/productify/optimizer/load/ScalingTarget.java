@@ -19,9 +19,44 @@ import org.jspecify.annotations.Nullable;
  * @param identity name, namespace, job and load of the application
  * @param refusalsApart whether its load is read without the refused requests, because a later stage
  *     judges them
+ * @param placement where Nomad runs it. Group, key and task are then only its name, which may be
+ *     older than its policy, and {@link #replicas} selects its series
  */
 public record ScalingTarget(
-    String group, String app, String task, Identity identity, boolean refusalsApart) {
+    String group,
+    String app,
+    String task,
+    Identity identity,
+    boolean refusalsApart,
+    Optional<Placement> placement) {
+
+  /**
+   * The task group of an application, as Nomad tells it.
+   *
+   * @param policyId that of its scaling policy; it differs between clusters, and after a purge
+   * @param task the one whose series count; empty for all
+   */
+  public record Placement(
+      String policyId, String namespace, String job, String group, String task) {
+
+    /** Returns {@code NAMESPACE/JOB/GROUP}. */
+    public String text() {
+      return namespace + "/" + job + "/" + group;
+    }
+
+    /** Tells whether a policy states no other names than these. */
+    public boolean fits(ScalingTarget stated) {
+      return List.of("", namespace).contains(stated.identity.namespace())
+          && List.of("", job).contains(stated.identity.job())
+          && List.of("", group).contains(stated.group);
+    }
+  }
+
+  /** Creates a target of which only its policy tells. */
+  public ScalingTarget(
+      String group, String app, String task, Identity identity, boolean refusalsApart) {
+    this(group, app, task, identity, refusalsApart, Optional.empty());
+  }
 
   /** Creates a target whose load has the refused requests too. */
   public ScalingTarget(String group, String app, String task, Identity identity) {
@@ -49,6 +84,36 @@ public record ScalingTarget(
         group, identity.key(), task.isEmpty() && !selected ? identity.name() : task, identity);
   }
 
+  public ScalingTarget at(Placement place) {
+    return new ScalingTarget(group, app, task, identity, refusalsApart, Optional.of(place));
+  }
+
+  /**
+   * Returns the target whose names select Nomad's series. These have the name of a job, which may
+   * differ from the ID that Nomad tells, so a stated one wins.
+   */
+  public ScalingTarget replicas() {
+    return placement
+        .map(place ->
+            new ScalingTarget(
+                place.group,
+                app,
+                place.task,
+                new Identity(
+                    name(),
+                    place.namespace,
+                    identity.job().isEmpty() ? place.job : identity.job(),
+                    identity.load(),
+                    identity.matchers()),
+                refusalsApart))
+        .orElse(this);
+  }
+
+  /** Names it for a message: by its task group if Nomad has told that, and else by its key. */
+  public String place() {
+    return placement.map(Placement::text).orElse(app);
+  }
+
   public boolean isCpu() {
     return identity.loadOrDefault().isCpu();
   }
@@ -58,6 +123,9 @@ public record ScalingTarget(
    * from all others. Of the matchers, only that of the cluster is about replicas too.
    */
   public Optional<ScalingTarget> cpuOn(Orchestrator orchestrator) {
+    if (placement.isPresent()) {
+      return replicas().cpuOn(orchestrator);
+    }
     Identity ofCpu =
         new Identity(
             name(),
@@ -82,11 +150,12 @@ public record ScalingTarget(
         app,
         task,
         new Identity(name(), identity.namespace(), identity.job(), identity.load(), all),
-        refusalsApart);
+        refusalsApart,
+        placement);
   }
 
   public ScalingTarget withRefusalsApart() {
-    return new ScalingTarget(group, app, task, identity, true);
+    return new ScalingTarget(group, app, task, identity, true, placement);
   }
 
   /**
@@ -94,7 +163,24 @@ public record ScalingTarget(
    * judge its refusals.
    */
   public String loadKey() {
-    return refusalsApart || identity.load().isEmpty() ? app : app + " with refusals";
+    return refusalsApart || identity.load().isEmpty()
+        ? seriesKey()
+        : seriesKey() + " with refusals";
+  }
+
+  /**
+   * Returns the key of what is known of its series. Unlike its own key, it changes with the
+   * conditions that select them.
+   */
+  public String seriesKey() {
+    if (placement.isEmpty()) {
+      return app;
+    }
+    String scope =
+        isCpu()
+            ? replicas().identity.job() + " " + placement.get().text() + " " + placement.get().task
+            : identity.namespace();
+    return app + " " + scope + " " + LabelMatcher.text(identity.matchers());
   }
 
   /** Returns the name by which the configuration knows the application. */
@@ -107,7 +193,7 @@ public record ScalingTarget(
    * application that has only a name, which shares it with the others of that group and task.
    */
   public String sizeOwner() {
-    return identity.isQualified() ? app : "";
+    return app.equals(name()) ? "" : app;
   }
 
   @Override

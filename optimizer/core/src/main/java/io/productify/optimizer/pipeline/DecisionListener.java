@@ -1,7 +1,9 @@
 package io.productify.optimizer.pipeline;
 
+import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.plan.request.Stage;
 import io.productify.optimizer.plan.safety.SafePlan.EngineFault;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
@@ -25,6 +27,11 @@ public interface DecisionListener {
 
   /** Receives an application that an operator has told the optimizer to forget. */
   default void forgotten(String group, String app) {}
+
+  /** Receives an application that its platform no longer has. Only what was learned of it stays. */
+  default void removed(ScalingTarget target, Instant now) {
+    forgotten(target.group(), target.app());
+  }
 
   /** Receives an engine that broke, served or shadow: a bug, for the log. */
   default void engineFailed(EngineFault fault) {}
@@ -54,6 +61,11 @@ public interface DecisionListener {
       @Override
       public void forgotten(String group, String app) {
         all.forEach(listener -> listener.forgotten(group, app));
+      }
+
+      @Override
+      public void removed(ScalingTarget target, Instant now) {
+        all.forEach(listener -> listener.removed(target, now));
       }
 
       @Override

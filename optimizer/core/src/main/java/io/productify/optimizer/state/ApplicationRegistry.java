@@ -38,6 +38,7 @@ public final class ApplicationRegistry {
 
   private final StateStore store;
   private final Map<ScalingTarget, Entry> entries;
+  private final ApplicationNames names;
 
   /** Applications share these two, so they have the keys of their records. */
   private final Map<ScalingTarget, Allocation> sizes;
@@ -79,6 +80,7 @@ public final class ApplicationRegistry {
     }
     this.store = store;
     this.entries = BoundedMap.keepingIdleEntries(capacity);
+    this.names = new ApplicationNames(capacity, store, this::knows);
     this.sizes = BoundedMap.keepingIdleEntries(capacity);
     this.baselines = BoundedMap.keepingIdleEntries(capacity);
   }
@@ -86,6 +88,14 @@ public final class ApplicationRegistry {
   private synchronized Entry entry(ScalingTarget target) {
     return entries.computeIfAbsent(
         target, unknown -> new Entry(new LearnedState(target, ++created, store)));
+  }
+
+  public ApplicationNames names() {
+    return names;
+  }
+
+  private synchronized boolean knows(ScalingTarget target) {
+    return entries.containsKey(target);
   }
 
   private static ScalingTarget sizeKey(ScalingTarget target) {
@@ -111,8 +121,9 @@ public final class ApplicationRegistry {
         dryRun && !entries.containsKey(target)
             ? new Entry(new LearnedState(target, 0, store))
             : entry(target);
+    Lease lease = renewal.apply(entry.lease);
     return new ApplicationState(
-        renewal.apply(entry.lease),
+        lease,
         new Measurements(
             entry.imputation,
             Optional.ofNullable(sizes.get(sizeKey(target))),
@@ -121,7 +132,7 @@ public final class ApplicationRegistry {
             entry.latency),
         entry.reactive,
         new Learners(entry.accuracy, entry.learned.headroom(), dryRun),
-        entry.learned.current());
+        entry.learned.current(target, lease.renewed()));
   }
 
   /** Applies the changes of a request, and saves those that must survive a restart. */
@@ -147,7 +158,7 @@ public final class ApplicationRegistry {
       }
     }
     if (changes.measurements().isPresent() || memory.before().isPresent()) {
-      entry.learned.commit(changes.learning(), memory, now);
+      entry.learned.commit(target, changes.learning(), memory, now);
     }
     removeIdle(now).forEach(idle -> idle.learned.save());
   }
@@ -200,6 +211,10 @@ public final class ApplicationRegistry {
 
   /** Takes over a record from before a restart, or from another instance. */
   public void restore(StateRecord record) {
+    if (record instanceof StateRecord.Name name) {
+      names.restore(name);
+      return;
+    }
     if (record instanceof StateRecord.Document stored) {
       Entry entry = entry(stored.target());
       entry.learned.restore(stored).ifPresent(memory -> restore(entry, memory));
@@ -230,6 +245,7 @@ public final class ApplicationRegistry {
 
   /** Drops the state of an application's tasks without saving it. */
   public synchronized void forget(String group, String app) {
+    names.forget(group, app);
     List.copyOf(entries.keySet()).stream()
         .filter(target -> target.group().equals(group) && target.app().equals(app))
         .forEach(entries::remove);
@@ -281,6 +297,7 @@ public final class ApplicationRegistry {
       all = List.copyOf(entries.values());
     }
     all.forEach(entry -> entry.learned.saveAgain(now));
+    names.saveAgain(now);
   }
 
   /** Returns the count of the last answer. */

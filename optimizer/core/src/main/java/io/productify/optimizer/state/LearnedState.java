@@ -19,6 +19,7 @@ final class LearnedState {
 
   private static final String HEADROOM = "headroom";
   private static final String MEMORY = "memory";
+  private static final String MATCHERS = "matchers";
   private static final int HOUR_SECONDS = 3600;
 
   private final ScalingTarget target;
@@ -27,6 +28,10 @@ final class LearnedState {
   private final HeadroomEstimator headroom;
   private final AtomicReference<Learned> learned = new AtomicReference<>(Learned.NONE);
   private MemoryByCount memory = MemoryByCount.UNKNOWN;
+
+  /** Tells the matchers of the load that was learned from; 0 if its key tells them. */
+  private volatile long matchers;
+
   private long readVersion;
   private int savedRevision;
   private long lastHour;
@@ -60,10 +65,35 @@ final class LearnedState {
     return Objects.requireNonNull(learned.get());
   }
 
+  /**
+   * Returns the state for a request. Other matchers change the stored one only with a plan, so a
+   * mistyped matcher loses nothing.
+   */
+  Learned current(ScalingTarget asked, Instant now) {
+    return hasOtherMatchers(asked) ? current().forOtherRequests(now) : current();
+  }
+
+  private boolean hasOtherMatchers(ScalingTarget asked) {
+    return matchers != 0 && asked.placement().isPresent() && matchers != matchersOf(asked);
+  }
+
+  private static long matchersOf(ScalingTarget asked) {
+    return 1 + Long.parseLong(asked.identity().matchersDigest(), 16);
+  }
+
   /** Ends a request, and saves the document if that is due. */
   synchronized void commit(
-      Optional<StateChanges.Learning> changes, MemoryByCount readings, Instant now) {
+      ScalingTarget asked,
+      Optional<StateChanges.Learning> changes,
+      MemoryByCount readings,
+      Instant now) {
     memory = readings;
+    if (changes.isPresent() && asked.placement().isPresent()) {
+      if (hasOtherMatchers(asked)) {
+        learned.set(changes.get().read());
+      }
+      matchers = matchersOf(asked);
+    }
     if (changes.isPresent() && learned.compareAndSet(changes.get().read(), changes.get().next())) {
       changes.get().booking().ifPresent(headroom::book);
     }
@@ -83,13 +113,16 @@ final class LearnedState {
   }
 
   private int revision() {
-    return Objects.hash(headroom.revision(), memory.before(), current().revision());
+    return Objects.hash(headroom.revision(), memory.before(), current().revision(), matchers);
   }
 
   synchronized String document() {
     Checkpoint state = new Checkpoint();
     headroom.save(state.part(HEADROOM));
     current().save(state);
+    if (matchers != 0) {
+      state.whole(MATCHERS, matchers);
+    }
     if (memory.before().isPresent()) {
       memory.exchange(state.part(MEMORY));
     }
@@ -125,6 +158,7 @@ final class LearnedState {
     headroom.restore(state.part(HEADROOM));
     learned.set(current().load(state));
     memory = memory.exchange(state.part(MEMORY));
+    matchers = state.whole(MATCHERS, 0);
     readVersion = stored.version();
     savedRevision = revision();
     unsaved = Optional.empty();

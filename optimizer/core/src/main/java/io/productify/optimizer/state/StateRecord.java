@@ -1,6 +1,7 @@
 package io.productify.optimizer.state;
 
 import io.productify.optimizer.load.Allocation;
+import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.plan.engine.reactive.ReactiveState;
 import io.productify.optimizer.plan.engine.reactive.Trigger;
@@ -76,6 +77,52 @@ public sealed interface StateRecord {
     @Override
     public Object key() {
       return List.of("latency", target);
+    }
+  }
+
+  /**
+   * The name that an application on Nomad keeps; see {@link ApplicationNames}.
+   *
+   * @param load see {@link Identity#loadDigest}
+   * @param check the newest version of its check
+   * @param formerPolicy the ID of the policy that had it before; may be empty
+   * @param namespaced whether its policy has ever stated a namespace
+   */
+  record Name(
+      ScalingTarget target, String load, Check check, String formerPolicy, boolean namespaced)
+      implements StateRecord {
+
+    /**
+     * A check of a scaling policy.
+     *
+     * @param matchers see {@link Identity#matchersDigest}
+     * @param stated group and key by its own settings
+     */
+    public record Check(
+        ScalingTarget.Placement place, String name, String matchers, String stated) {
+
+      boolean isVersionOf(Check other) {
+        return place.policyId().equals(other.place.policyId()) && name.equals(other.name);
+      }
+
+      boolean readsLike(Check other) {
+        return place.text().equals(other.place.text()) && matchers.equals(other.matchers);
+      }
+    }
+
+    Name after(Name asked) {
+      String policy = check.place.policyId();
+      return new Name(
+          target,
+          load,
+          asked.check,
+          policy.equals(asked.check.place.policyId()) ? formerPolicy : policy,
+          namespaced || asked.namespaced);
+    }
+
+    @Override
+    public Object key() {
+      return List.of("name", target.group(), target.app());
     }
   }
 

@@ -29,6 +29,11 @@ public interface StateStore {
     return CompletableFuture.completedStage(true);
   }
 
+  /** Does the same for the names of the applications with a load. */
+  default CompletionStage<Boolean> loadNames(String load, Consumer<StateRecord.Name> restore) {
+    return CompletableFuture.completedStage(true);
+  }
+
   /** Ends when the last change of the target's count is stored, or after a short time. */
   default CompletionStage<Void> flush(ScalingTarget target) {
     return CompletableFuture.completedStage(null);

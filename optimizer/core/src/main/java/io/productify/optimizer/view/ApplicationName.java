@@ -55,7 +55,7 @@ public record ApplicationName(Optional<String> group, String app) {
 
   private boolean isOtherNameOf(ScalingTarget target) {
     return target.name().startsWith(app + "@")
-        || (!app.isEmpty() && target.identity().job().equals(app))
+        || (!app.isEmpty() && target.replicas().identity().job().equals(app))
         || target.identity().load().map(NamedLoad::text).equals(Optional.of(app));
   }
 

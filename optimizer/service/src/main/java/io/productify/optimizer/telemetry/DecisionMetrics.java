@@ -22,6 +22,7 @@ import io.productify.optimizer.view.serving.ServingStates;
 import io.productify.optimizer.wiring.config.OptimizerConfig;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -72,6 +73,7 @@ public final class DecisionMetrics implements DecisionListener {
   private final Map<Series, Counter> missing = new ConcurrentHashMap<>();
 
   private final ServingStates book;
+  private final PolicyMeters policies;
   private final Set<String> logged =
       Collections.synchronizedSet(
           Collections.newSetFromMap(BoundedMap.leastRecentlyUsed(MAX_LOGGED)));
@@ -91,6 +93,7 @@ public final class DecisionMetrics implements DecisionListener {
             ? all.getRegistries().iterator().next()
             : meters;
     this.book = book;
+    this.policies = new PolicyMeters(scraped, config.servingCapacity());
     this.applications =
         BoundedMap.leastRecentlyUsed(config.servingCapacity(), ApplicationMeters::remove);
     Arrays.stream(Stage.values()).map(Stage::label).forEach(this::timer);
@@ -115,6 +118,7 @@ public final class DecisionMetrics implements DecisionListener {
           .computeIfAbsent(key(target), _ -> new ApplicationMeters(scraped, decision))
           .show(decision, state);
     }
+    state.ifPresent(policies::asked);
     decision
         .load()
         .ifPresent(load -> absent(load.collected().present()).forEach(Counter::increment));
@@ -152,12 +156,14 @@ public final class DecisionMetrics implements DecisionListener {
   @Override
   public void failed(DecisionSummary failure) {
     if (failure.error().equals(Optional.of(ErrorCode.VALIDATION_FAILED))) {
-      // Nothing scales the application, so its next request stays due.
-      return;
+      warn(failure.target().name() + ": " + failure.reason());
     }
     ScalingTarget target = failure.target();
     book.state(target.group(), target.app())
-        .ifPresent(state -> ifShown(target, own -> own.showRequest(state)));
+        .ifPresent(state -> {
+          ifShown(target, own -> own.showRequest(state));
+          policies.asked(state);
+        });
     if (failure.error().filter(ErrorCode.METRICS_UNAVAILABLE::equals).isPresent()) {
       missing(Series.REQUEST_RATE).increment();
     }
@@ -172,7 +178,18 @@ public final class DecisionMetrics implements DecisionListener {
   }
 
   @Override
+  public void removed(ScalingTarget target, Instant now) {
+    policies.removed(target, now);
+    removeMeters(target.group(), target.app());
+  }
+
+  @Override
   public void forgotten(String group, String app) {
+    policies.remove(group, app);
+    removeMeters(group, app);
+  }
+
+  private void removeMeters(String group, String app) {
     synchronized (applications) {
       Optional.ofNullable(applications.remove(List.of(group, app)))
           .ifPresent(ApplicationMeters::remove);

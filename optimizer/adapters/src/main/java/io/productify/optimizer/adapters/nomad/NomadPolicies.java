@@ -51,6 +51,8 @@ public final class NomadPolicies implements AutoCloseable {
       String job,
       String group,
       boolean enabled,
+      int min,
+      int max,
       String query,
       String strategy,
       Map<String, String> block) {}
@@ -112,6 +114,8 @@ public final class NomadPolicies implements AutoCloseable {
                       policy.at("/Target/Job").asText(),
                       policy.at("/Target/Group").asText(),
                       policy.path("Enabled").asBoolean(),
+                      policy.path("Min").asInt(),
+                      policy.path("Max").asInt(),
                       check.path("query").asText(),
                       strategy,
                       block

@@ -81,7 +81,7 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   /** Any convention of the source will do until those of the load are found; then all must. */
   @Override
   public boolean countsErrors(ScalingTarget target) {
-    Optional<SeriesSettings> found = applications.found(target.app());
+    Optional<SeriesSettings> found = applications.found(target.seriesKey());
     List<Boolean> counting =
         target
             .identity()
@@ -102,6 +102,11 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
   @Override
   public OptionalDouble firstTokenSeconds(ScalingTarget target) {
     return settings.series().sources().firstTokenSeconds(target.identity().loadOrDefault());
+  }
+
+  @Override
+  public Optional<String> loadQuery(ScalingTarget target) {
+    return applications.loadQuery(target);
   }
 
   @Override

@@ -104,11 +104,12 @@ public final class PrometheusSignals
     return conventions
         .current(client, target, now)
         .onFailure()
-        .recoverWithItem(() -> conventions.known(target.app()))
-        .flatMap(series -> ask(new Load(target, series, rhythms.spans(target.app())), warmUp, now))
+        .recoverWithItem(() -> conventions.known(target.seriesKey()))
+        .flatMap(
+            series -> ask(new Load(target, series, rhythms.spans(target.seriesKey())), warmUp, now))
         .map(answer -> {
           if (Double.isNaN(answer.value(Signal.REQUEST_RATE.label()))) {
-            conventions.doubt(target.app());
+            conventions.doubt(target.seriesKey());
           }
           return signals.reading(target, answer, now);
         })

@@ -9,6 +9,7 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.mutiny.core.Vertx;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -19,8 +20,12 @@ import java.util.stream.Collectors;
  * @param namespaces those of Nomad that have jobs
  * @param hasOptimizer whether it scrapes one
  * @param planned {@code GROUP/KEY} of the applications whose next request is not overdue
+ * @param errors the error of the last request by {@code NAMESPACE/JOB/GROUP}, if the next one is
+ *     not overdue; empty after a plan
  */
-public record ScrapedSetup(Set<String> namespaces, boolean hasOptimizer, Set<String> planned) {
+public record ScrapedSetup(
+    Set<String> namespaces, boolean hasOptimizer, Set<String> planned, Map<String, String> errors) {
+  private static final String POLICY_DUE = "pfy_optimizer_policy_due_timestamp_seconds";
 
   private static final String OPTIMIZER = "pfy_optimizer_queue_depth";
   private static final String DUE = "pfy_optimizer_request_due_timestamp_seconds";
@@ -36,8 +41,12 @@ public record ScrapedSetup(Set<String> namespaces, boolean hasOptimizer, Set<Str
         .unis(
             client.instant(List.of(JOBS), "count by (namespace) (%s)".formatted(jobs), now),
             client.instant(List.of(OPTIMIZER), "count(%s)".formatted(OPTIMIZER), now),
-            client.instant(List.of(DUE), "count by (group, app) (%s > time())".formatted(DUE), now))
-        .with((namespaces, optimizers, due) ->
+            client.instant(List.of(DUE), "count by (group, app) (%s > time())".formatted(DUE), now),
+            client.instant(
+                List.of(POLICY_DUE),
+                "max by (policy, error, reason) (%s > time())".formatted(POLICY_DUE),
+                now))
+        .with((namespaces, optimizers, due, policies) ->
             new ScrapedSetup(
                 namespaces.series().stream()
                     .map(one -> one.label("namespace"))
@@ -46,7 +55,13 @@ public record ScrapedSetup(Set<String> namespaces, boolean hasOptimizer, Set<Str
                 !optimizers.series().isEmpty(),
                 due.series().stream()
                     .map(one -> one.label("group") + "/" + one.label("app"))
-                    .collect(Collectors.toSet())))
+                    .collect(Collectors.toSet()),
+                policies.series().stream()
+                    .collect(
+                        Collectors.toMap(
+                            one -> one.label("policy"),
+                            one -> one.label(one.label("reason").isEmpty() ? "error" : "reason"),
+                            (one, other) -> one.isEmpty() ? other : one))))
         .onTermination()
         .invoke(client::close)
         .subscribeAsCompletionStage();

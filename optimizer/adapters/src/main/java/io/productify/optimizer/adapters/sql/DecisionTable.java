@@ -154,7 +154,12 @@ final class DecisionTable {
 
   private static Column identity(String name, Function<Identity, String> value) {
     return new Column(
-        name, d -> d.target().identity().isQualified() ? value.apply(d.target().identity()) : null);
+        name,
+        d ->
+            Optional.of(d.target().replicas().identity())
+                .filter(Identity::isQualified)
+                .map(value)
+                .orElse(null));
   }
 
   private static Column answer(

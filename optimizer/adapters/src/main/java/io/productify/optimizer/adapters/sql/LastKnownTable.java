@@ -45,7 +45,7 @@ final class LastKnownTable {
   static final long SKEW_MILLIS = Duration.ofMinutes(1).toMillis();
 
   private static final List<String> KINDS =
-      List.of(SIZE, RESPONSE, ASKED, ACTED, LATENCY, DocumentRows.KIND);
+      List.of(SIZE, RESPONSE, ASKED, ACTED, LATENCY, DocumentRows.KIND, NameRows.KIND);
 
   private static final List<String> KEY = List.of("kind", "task_group", "app", "task");
 
@@ -61,6 +61,7 @@ final class LastKnownTable {
           "acted_millis",
           "acted_for",
           "latency_limit",
+          "document",
           "written_by");
 
   /** An instance that was disconnected must not overwrite newer facts of others. */
@@ -134,6 +135,7 @@ final class LastKnownTable {
               "latency_limit",
               limit.requestsPerSecond());
       case StateRecord.Document _ -> Map.of();
+      case StateRecord.Name name -> Map.of("document", NameRows.document(name));
     };
   }
 
@@ -149,6 +151,8 @@ final class LastKnownTable {
       case StateRecord.Acted acted -> key(ACTED, acted.target());
       case StateRecord.LatencyLimit limit -> key(LATENCY, limit.target());
       case StateRecord.Document document -> key(DocumentRows.KIND, document.target());
+      case StateRecord.Name name ->
+          List.of(NameRows.KIND, name.target().group(), name.target().app(), name.load());
     };
   }
 
@@ -196,6 +200,17 @@ final class LastKnownTable {
         connection, OF_OTHERS, LastKnownTable::known, values.flatMap(List::stream).toArray());
   }
 
+  static List<Known> namesOfOthers(Connection connection, String load, String reader)
+      throws SQLException {
+    return Statements.select(
+        connection,
+        "select * from last_known where kind = ? and task = ? and written_by <> ? order by at_millis",
+        LastKnownTable::known,
+        NameRows.KIND,
+        load,
+        reader);
+  }
+
   /** Returns the newest facts of each kind, up to a limit, with the oldest first. */
   static List<Known> read(Connection connection, int limit) throws SQLException {
     List<Known> facts = new ArrayList<>();
@@ -234,6 +249,7 @@ final class LastKnownTable {
               row.getDouble("response_seconds"),
               new ScalingTarget(group, app, task),
               row.getDouble("latency_limit"));
+      case NameRows.KIND -> NameRows.of(group, app, task, row.getString("document"));
       case DocumentRows.KIND -> DocumentRows.of(row, new ScalingTarget(group, app, task));
       default ->
           new StateRecord.AskedCount(

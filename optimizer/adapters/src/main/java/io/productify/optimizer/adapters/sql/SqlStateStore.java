@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jboss.logging.Logger;
 
 /**
@@ -71,6 +72,17 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
 
   @Override
   public CompletionStage<Boolean> load(ScalingTarget target, Consumer<StateRecord> restore) {
+    return load(store -> store.factsOfOthers(target), restore);
+  }
+
+  @Override
+  public CompletionStage<Boolean> loadNames(String load, Consumer<StateRecord.Name> restore) {
+    return load(
+        store -> store.namesOfOthers(load), name -> restore.accept((StateRecord.Name) name));
+  }
+
+  private CompletionStage<Boolean> load(
+      Function<Store, List<LastKnownTable.Known>> query, Consumer<StateRecord> restore) {
     boolean sqlite = writer.database().isSqlite();
     if (sqlite || writer.now() - askAgainNanos < 0) {
       return CompletableFuture.completedStage(sqlite && writer.isRestored());
@@ -79,7 +91,7 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
     return scheduler
         .within(
             Duration.ofMillis(recallMillis),
-            CompletableFuture.runAsync(() -> read(target, deadline, restore), readers))
+            CompletableFuture.runAsync(() -> read(query, deadline, restore), readers))
         .thenApply(done -> true)
         .exceptionallyAsync(failure -> unknown(), late);
   }
@@ -90,14 +102,17 @@ public final class SqlStateStore implements StateStore, AutoCloseable {
   }
 
   /** A late result still helps the next request, but a read that has not begun in time does not. */
-  private void read(ScalingTarget target, long deadline, Consumer<StateRecord> restore) {
+  private void read(
+      Function<Store, List<LastKnownTable.Known>> query,
+      long deadline,
+      Consumer<StateRecord> restore) {
     if (writer.now() - deadline > 0) {
       return;
     }
     Store known = idle.poll();
     Store store = known == null ? writer.another() : known;
     try {
-      writer.later(store.factsOfOthers(target)).forEach(restore);
+      writer.later(query.apply(store)).forEach(restore);
     } finally {
       idle.add(store);
     }

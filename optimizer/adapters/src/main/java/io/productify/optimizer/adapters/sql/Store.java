@@ -199,6 +199,11 @@ final class Store implements AutoCloseable {
     return transaction(connection -> LastKnownTable.ofOthers(connection, target, writtenBy));
   }
 
+  /** Returns the names that other instances have given to the applications with a load. */
+  List<LastKnownTable.Known> namesOfOthers(String load) {
+    return transaction(connection -> LastKnownTable.namesOfOthers(connection, load, writtenBy));
+  }
+
   /** Deletes the oldest decisions from before a time, and returns their number. */
   int deleteBefore(long millis, int rows) {
     return transaction(connection -> DecisionTable.deleteBefore(connection, millis, rows));

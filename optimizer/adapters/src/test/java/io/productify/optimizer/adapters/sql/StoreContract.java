@@ -306,6 +306,26 @@ abstract class StoreContract {
   }
 
   @Test
+  void aNameIsReadWholeByItsLoad() {
+    ScalingTarget.Placement place = new ScalingTarget.Placement("id", "prod", "shop", "web", "");
+    StateRecord name =
+        new StateRecord.Name(
+            new ScalingTarget("", "shop~1", "shop"),
+            "load",
+            new StateRecord.Name.Check(place, "check", "matchers", "web/shop~2"),
+            "",
+            true);
+    try (Store one = new Store(database());
+        Store other = new Store(database())) {
+      one.write(List.of(), known(NOW, name));
+
+      assertThat(other.namesOfOthers("load")).containsExactlyElementsOf(known(NOW, name));
+      assertThat(other.namesOfOthers("another")).isEmpty();
+      assertThat(one.facts(10)).containsExactlyElementsOf(known(NOW, name));
+    }
+  }
+
+  @Test
   void factsReplaceEachOtherByTheirKeyAndTheNewestAreRead() {
     ScalingTarget shop = ScalingTarget.of("web", "shop", "server");
     try (Store store = new Store(database())) {

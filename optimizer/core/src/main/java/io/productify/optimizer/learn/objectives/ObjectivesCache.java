@@ -117,7 +117,7 @@ public final class ObjectivesCache implements Objectives.Source {
       ScalingTarget target, double serviceLevel, Optional<LatencyObjective> latency, Instant now) {
     return earlier
         .get(
-            List.of(target, serviceLevel, latency),
+            List.of(target, target.seriesKey(), serviceLevel, latency),
             now,
             old ->
                 source
@@ -136,7 +136,7 @@ public final class ObjectivesCache implements Objectives.Source {
   private CompletionStage<Optional<Estimated>> estimated(
       ScalingTarget target, LatencyObjective latency, Instant now) {
     return latencies.get(
-        List.of(target, latency),
+        List.of(target, target.seriesKey(), latency),
         now,
         old ->
             source

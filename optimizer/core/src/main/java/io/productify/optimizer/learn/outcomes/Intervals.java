@@ -80,6 +80,13 @@ public final class Intervals {
     return untilEpochSecond;
   }
 
+  /** Returns the same intervals of a load that counts as new from a time on. */
+  public Intervals renewedAt(long epochSecond) {
+    return firstEpochSecond == 0
+        ? this
+        : new Intervals(epochSecond, untilEpochSecond, serving, gaps, reads);
+  }
+
   public ServingReplicas serving() {
     return serving;
   }

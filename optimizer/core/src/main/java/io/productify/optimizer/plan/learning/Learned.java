@@ -71,6 +71,21 @@ public record Learned(
     return !recalled && (first == 0 || now.getEpochSecond() - first < RECALL_SECONDS);
   }
 
+  /** Returns what still holds when the load counts other requests. The history is asked again. */
+  public Learned forOtherRequests(Instant now) {
+    return new Learned(
+        intervals.renewedAt(now.getEpochSecond()),
+        startup,
+        NONE.capacity,
+        false,
+        NONE.queue,
+        NONE.abandonment,
+        NONE.shed,
+        NONE.safety,
+        NONE.cpu,
+        NONE.demands);
+  }
+
   public Rollback rollback() {
     return safety.rollback();
   }

@@ -69,7 +69,8 @@ public record LastWeek(UsageHistory hours) {
     return new TimeGrid(end - (HOURS - 1L) * HOUR_SECONDS, HOUR_SECONDS, HOURS);
   }
 
-  private static Workload named(ScalingTarget target, Orchestrator orchestrator) {
+  private static Workload named(ScalingTarget asked, Orchestrator orchestrator) {
+    ScalingTarget target = asked.replicas();
     Identity identity = target.identity();
     return switch (orchestrator) {
       case KUBERNETES ->

@@ -237,7 +237,21 @@ public record ApplicationBody(
     check.put("source", answer.check().source());
     check.put("group", answer.target().group());
     check.put("metric_app_name", identity.name());
-    check.put("task", answer.target().task());
+    check.put("task", answer.target().replicas().task());
+    answer
+        .target()
+        .placement()
+        .ifPresent(place ->
+            check.putAll(
+                Map.of(
+                    "policy_id",
+                    place.policyId(),
+                    "nomad_namespace",
+                    place.namespace(),
+                    "nomad_job",
+                    place.job(),
+                    "nomad_group",
+                    place.group())));
     return check;
   }
 

@@ -6,15 +6,18 @@ import io.productify.optimizer.adapters.sql.LogWriter;
 import io.productify.optimizer.api.guard.ApiException;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
-import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.PluginSamples;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LoadSources;
+import io.productify.optimizer.load.source.Orchestrator;
+import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.state.ApplicationNames;
 import io.productify.optimizer.view.Excerpt;
+import io.productify.optimizer.view.serving.ServingStates;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Max;
@@ -43,17 +46,17 @@ public final class EventsResource {
   private final Optional<LogWriter> log;
   private final Supplier<DecisionStamp> stamps;
   private final RequestReader reader;
+  private final ServingStates served;
   private final LoadSources sources;
+  private final Committer committer;
 
-  EventsResource(
-      Optional<LogWriter> log,
-      Supplier<DecisionStamp> stamps,
-      RequestReader reader,
-      LoadSources sources) {
+  EventsResource(Optional<LogWriter> log, Refusals refusals, ServingStates served) {
     this.log = log;
-    this.stamps = stamps;
-    this.reader = reader;
-    this.sources = sources;
+    this.stamps = refusals.stamps();
+    this.reader = refusals.reader();
+    this.sources = refusals.sources();
+    this.committer = refusals.committer();
+    this.served = served;
   }
 
   /**
@@ -62,6 +65,8 @@ public final class EventsResource {
    * @param check names the application as in a planning request, or else a node or a pool; its name
    *     is the kind of the event
    * @param currentReplicas replicas that run; 0 if it is missing
+   * @param removed true if the platform no longer has this check. No request is then due, and what
+   *     was learned stays
    */
   // A field that must not be null can be null until it is checked.
   @SuppressWarnings("MultipleNullnessAnnotations")
@@ -69,7 +74,8 @@ public final class EventsResource {
       @NotNull(message = "is required") @Valid OptimizeRequest.@Nullable Check check,
       @Min(value = 0, message = COUNT) @Max(value = 100_000, message = COUNT)
           @Nullable Long currentReplicas,
-      @NotNull(message = "is required") @Nullable String reason) {}
+      @NotNull(message = "is required") @Nullable String reason,
+      @Nullable Boolean removed) {}
 
   @POST
   @Blocking
@@ -83,16 +89,37 @@ public final class EventsResource {
   public void event(byte[] body) {
     EventReport report = RequestReader.parse(body, EventReport.class);
     List<Violation> violations = reader.violations(report);
-    Optional<Identity> identity =
+    Optional<ScalingTarget> stated =
         Optional.ofNullable(report.check())
             .flatMap(sent -> new IdentityReader(sent, violations).read(sources));
     ApiException.requireNone(violations);
+    OptimizeRequest.Check check = Objects.requireNonNull(report.check());
+    ApplicationNames names = committer.states().names();
+    if (!Boolean.TRUE.equals(report.removed())) {
+      boolean onNomad = Orchestrator.ofSource(text(check.source())) == Orchestrator.NOMAD;
+      add(
+          report,
+          onNomad ? names.find(stated.orElseThrow(), text(check.name())) : stated.orElseThrow());
+      return;
+    }
+    names
+        .findRemoved(stated.orElseThrow(), text(check.name()))
+        .ifPresent(target -> {
+          // The caller repeats it.
+          if (served.state(target.group(), target.app()).isPresent()) {
+            add(report, target);
+          }
+          committer.listener().removed(target, stamps.get().now());
+        });
+  }
+
+  private void add(EventReport report, ScalingTarget target) {
     OptimizeRequest.Check check = Objects.requireNonNull(report.check());
     int running = Objects.requireNonNullElse(report.currentReplicas(), 0L).intValue();
     DecisionSummary event =
         DecisionSummary.ofEvent(
             stamps.get(),
-            ScalingTarget.of(text(check.group()), identity.orElseThrow(), text(check.task())),
+            target,
             new PlanRequest.Check(
                 text(check.name()), text(check.source()), new PluginSamples("", List.of())),
             new PlanRequest.Counts(running, 0, Limits.NONE),

@@ -2,6 +2,7 @@ package io.productify.optimizer.api.plan;
 
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.load.Identity;
+import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSources;
 import io.productify.optimizer.load.source.NamedLoad;
@@ -25,8 +26,8 @@ record IdentityReader(OptimizeRequest.Check check, List<Violation> violations) {
   private static final String MATCHERS = "check.load_matchers";
   private static final int LONGEST_MESSAGE = 400;
 
-  /** Returns the identity; it counts only if there is no violation. */
-  Optional<Identity> read(LoadSources sources) {
+  /** Returns the target as the check states it; it counts only if there is no violation. */
+  Optional<ScalingTarget> read(LoadSources sources) {
     String given = text(check.load());
     Optional<NamedLoad> load =
         given.isEmpty() ? Optional.empty() : parsed(LOAD, () -> readable(given, sources));
@@ -39,11 +40,33 @@ record IdentityReader(OptimizeRequest.Check check, List<Violation> violations) {
     if (name.isEmpty() && given.isEmpty()) {
       violations.add(new Violation(NAME, "is required, unless check.load is given"));
     }
-    String job = text(check.job());
+    boolean cpu = load.filter(NamedLoad::isCpu).isPresent();
+    String job = cpu ? either(check.job(), check.nomadJob()) : text(check.job());
+    String group =
+        cpu ? Identity.inRoute(either(check.group(), check.nomadGroup())) : text(check.group());
     return Optional.of(name)
         .filter(own -> !own.isEmpty())
         .or(() -> load.map(named -> Identity.nameFor(named, job)))
-        .map(known -> new Identity(known, text(check.namespace()), job, load, matchers));
+        .map(known -> new Identity(known, text(check.namespace()), job, load, matchers))
+        .map(identity -> target(group, identity));
+  }
+
+  /** Without a load, the task is named after the application, as it is without Nomad. */
+  ScalingTarget target(String group, Identity identity) {
+    ScalingTarget stated = ScalingTarget.of(group, identity, text(check.task()));
+    return text(check.nomadJob()).isEmpty()
+        ? stated
+        : stated.at(
+            new ScalingTarget.Placement(
+                text(check.policyId()),
+                text(check.nomadNamespace()),
+                text(check.nomadJob()),
+                text(check.nomadGroup()),
+                identity.load().isPresent() ? text(check.task()) : stated.task()));
+  }
+
+  private static String either(@Nullable String stated, @Nullable String told) {
+    return text(text(stated).isEmpty() ? told : stated);
   }
 
   private NamedLoad readable(String given, LoadSources sources) {
@@ -51,17 +74,18 @@ record IdentityReader(OptimizeRequest.Check check, List<Violation> violations) {
         NamedLoad.parse(given, text(check.query())).on(Orchestrator.ofSource(text(check.source())));
     sources.requireReadable(load);
     if (load.isCpu()
-        && (text(check.group()).isEmpty()
-            || (text(check.job()).isEmpty() && load.orchestrator() != Orchestrator.SWARM))) {
+        && (either(check.group(), check.nomadGroup()).isEmpty()
+            || (either(check.job(), check.nomadJob()).isEmpty()
+                && load.orchestrator() != Orchestrator.SWARM))) {
       throw new IllegalArgumentException(
-          "is cpu, and the agent does not tell whose: set job and group, or give the check the source nomad-apm and the query avg_cpu");
+          "is cpu, and the check was not found in a job: set job and group, or give the check the source nomad-apm and the query avg_cpu");
     }
     return load;
   }
 
   /** Refuses a field that needs Nomad's allocations, if the check does not say which they are. */
   void requireReplicas(String field) {
-    if (Stream.of(check.metricAppName(), check.job(), check.group(), check.task())
+    if (Stream.of(check.metricAppName(), check.job(), check.group(), check.task(), check.nomadJob())
         .allMatch(name -> text(name).isEmpty())) {
       violations.add(
           new Violation(field, "is learned from the number of allocations: set job and group too"));

@@ -8,7 +8,6 @@ import io.productify.optimizer.api.guard.ApiException;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.load.Allocation;
-import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.NodeSource.ClusterNode;
 import io.productify.optimizer.load.PluginSamples;
 import io.productify.optimizer.load.ScalingTarget;
@@ -136,6 +135,11 @@ public record OptimizeRequest(
         @Valid
         @Nullable AssistBody assist,
     @Schema(
+            description =
+                "A mistake that the caller has found in the policy. The request is refused, and the mistake is shown with its job.")
+        @Size(max = 1000, message = "must be at most 1000 characters")
+        @Nullable String mistake,
+    @Schema(
             description = "The bearer token, for callers that cannot send a header.",
             deprecated = true)
         @Nullable String token) {
@@ -169,6 +173,11 @@ public record OptimizeRequest(
    * @param loadMatchers conditions on the labels of the load, separated by commas
    * @param namespace Nomad namespace
    * @param job Nomad job
+   * @param policyId ID of the scaling policy in which Nomad has this check. With it the application
+   *     keeps its key through edits
+   * @param nomadNamespace namespace of that policy
+   * @param nomadJob ID of its job
+   * @param nomadGroup its task group
    */
   public record Check(
       @NotNull(message = REQUIRED)
@@ -199,7 +208,19 @@ public record OptimizeRequest(
           @Nullable String namespace,
       @Size(max = 256, message = LENGTH_256)
           @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
-          @Nullable String job) {}
+          @Nullable String job,
+      @Size(max = 256, message = LENGTH_256)
+          @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
+          @Nullable String policyId,
+      @Size(max = 256, message = LENGTH_256)
+          @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
+          @Nullable String nomadNamespace,
+      @Size(max = 256, message = LENGTH_256)
+          @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
+          @Nullable String nomadJob,
+      @Size(max = 256, message = LENGTH_256)
+          @Pattern(regexp = NO_CONTROL, message = "must hold no control characters")
+          @Nullable String nomadGroup) {}
 
   /**
    * One sample of the query of the check.
@@ -235,7 +256,10 @@ public record OptimizeRequest(
    * @throws ApiException if there is any violation
    */
   PlanRequest toPlanRequest(List<Violation> violations, LoadSources sources) {
-    Optional<Identity> identity =
+    if (!text(mistake).isEmpty()) {
+      violations.addFirst(new Violation("", Excerpt.of(text(mistake), 1000)));
+    }
+    Optional<ScalingTarget> target =
         Optional.ofNullable(check)
             .flatMap(sent -> new IdentityReader(sent, violations).read(sources));
     addLimitViolation(violations);
@@ -261,7 +285,7 @@ public record OptimizeRequest(
     ApiException.requireNone(violations);
     Check asking = Objects.requireNonNull(check);
     return new PlanRequest(
-        ScalingTarget.of(text(asking.group), identity.orElseThrow(), text(asking.task)),
+        target.orElseThrow(),
         new PlanRequest.Check(
             Objects.requireNonNull(asking.name),
             Objects.requireNonNull(asking.source),

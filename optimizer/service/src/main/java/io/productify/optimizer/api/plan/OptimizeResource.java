@@ -3,6 +3,7 @@ package io.productify.optimizer.api.plan;
 import io.productify.control.NearestName;
 import io.productify.optimizer.api.guard.Outcomes;
 import io.productify.optimizer.api.input.QueryParameters;
+import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.nodes.NodeDemand;
 import io.productify.optimizer.plan.request.PlanRequest;
@@ -40,8 +41,15 @@ public final class OptimizeResource {
   private final Planner planner;
   private final Outcomes outcomes;
   private final NodeDemand nodes;
+  private final MetricsSource source;
 
-  OptimizeResource(PlanRequestReader reader, Planner planner, Outcomes outcomes, NodeDemand nodes) {
+  OptimizeResource(
+      PlanRequestReader reader,
+      Planner planner,
+      Outcomes outcomes,
+      NodeDemand nodes,
+      MetricsSource source) {
+    this.source = source;
     this.nodes = nodes;
     this.reader = reader;
     this.planner = planner;
@@ -72,6 +80,12 @@ public final class OptimizeResource {
       in = ParameterIn.QUERY,
       description = "True plans as usual, but does not record the decision.",
       schema = @Schema(type = SchemaType.BOOLEAN, defaultValue = "false"))
+  @Parameter(
+      name = "load_rule",
+      in = ParameterIn.QUERY,
+      description =
+          "True adds the query and the capacity with which the caller can follow the load itself.",
+      schema = @Schema(type = SchemaType.BOOLEAN, defaultValue = "false"))
   @RequestBodySchema(OptimizeRequest.class)
   @APIResponse(
       responseCode = "400",
@@ -93,6 +107,7 @@ public final class OptimizeResource {
     QueryParameters given = new QueryParameters(asked.getQueryParameters());
     boolean explain = given.flag("explain");
     boolean dryRun = given.flag("dry_run");
+    boolean loadRule = given.flag("load_rule");
     for (String name : asked.getQueryParameters().keySet()) {
       if (!name.equals("dry_run") && NearestName.similarity(name, "dry_run") >= NEAR_MISS) {
         given.refuse(Excerpt.of(name), "is unknown (did you mean dry_run?)");
@@ -105,7 +120,10 @@ public final class OptimizeResource {
         .chain(request -> plan(request, arrivedNanos))
         .map(decision ->
             OptimizeResponse.of(
-                decision, nodes, explain ? ExplanationBody.of(decision, tailPoints) : null))
+                decision,
+                nodes,
+                explain ? ExplanationBody.of(decision, tailPoints) : null,
+                loadRule ? LoadRuleBody.of(decision, source) : null))
         .map(response -> respond(response, tokenInHeader));
   }
 

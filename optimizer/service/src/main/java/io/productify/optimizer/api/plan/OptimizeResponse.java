@@ -25,6 +25,11 @@ public record OptimizeResponse(
                     + " observe mode, for a policy that is switched off, and without a plan.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable FloorsBody floors,
+    @Schema(
+            description =
+                "How to follow a rising load without a plan. Missing unless it was asked for.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable LoadRuleBody loadRule,
     @Schema(description = "Cost of the plan. Missing if no plan was priced.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable CostBreakdown costBreakdown,
@@ -144,7 +149,10 @@ public record OptimizeResponse(
    * @param explanation every number behind the answer, if the caller asked for it
    */
   static OptimizeResponse of(
-      Decision decision, NodeDemand nodes, @Nullable ExplanationBody explanation) {
+      Decision decision,
+      NodeDemand nodes,
+      @Nullable ExplanationBody explanation,
+      @Nullable LoadRuleBody loadRule) {
     boolean dryRun = decision.request().options().dryRun();
     ForecastHealth health =
         decision.load().map(ExpectedLoad::health).orElse(ForecastHealth.UNKNOWN);
@@ -152,6 +160,7 @@ public record OptimizeResponse(
         decision.desired(),
         decision.stepSeconds(),
         decision.floors().map(FloorsBody::of).orElse(null),
+        loadRule,
         decision.price().map(CostBreakdown::of).orElse(null),
         decision.route().engine(),
         decision.noChange() ? true : null,

@@ -8,7 +8,9 @@ import io.productify.optimizer.api.guard.Outcomes;
 import io.productify.optimizer.api.guard.RequestGuard;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
+import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LoadSources;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.pipeline.ErrorCode;
 import io.productify.optimizer.plan.engine.EngineRegistry;
 import io.productify.optimizer.plan.engine.UnknownEngineException;
@@ -18,9 +20,11 @@ import io.smallrye.mutiny.Uni;
 import jakarta.annotation.PreDestroy;
 import jakarta.inject.Singleton;
 import java.io.IOException;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -40,14 +44,20 @@ final class PlanRequestReader {
   private final LoadSettings loadSettings;
 
   private final Refusals refusals;
+  private final Clock clock;
   private final EngineRegistry engines;
   private final ExecutorService threads = Executors.newFixedThreadPool(THREADS);
 
   PlanRequestReader(
-      RequestGuard.Tokens tokens, Outcomes outcomes, PlanningSettings settings, Refusals refusals) {
+      RequestGuard.Tokens tokens,
+      Outcomes outcomes,
+      PlanningSettings settings,
+      Refusals refusals,
+      Clock clock) {
     this.sources = refusals.sources();
     this.loadSettings = new LoadSettings(sources, settings.configured());
     this.refusals = refusals;
+    this.clock = clock;
     this.engines = settings.engines();
     this.tokens = tokens;
     this.reader = refusals.reader();
@@ -70,7 +80,24 @@ final class PlanRequestReader {
   Uni<PlanRequest> planRequest(byte[] body, boolean tokenInHeader, boolean dryRun) {
     return Uni.createFrom()
         .completionStage(
-            () -> CompletableFuture.supplyAsync(() -> read(body, tokenInHeader, dryRun), threads));
+            () -> CompletableFuture.supplyAsync(() -> read(body, tokenInHeader, dryRun), threads))
+        .chain(request -> Uni.createFrom().completionStage(named(request)));
+  }
+
+  /** Gives the request the name that its application has had so far. */
+  private CompletionStage<PlanRequest> named(PlanRequest request) {
+    ScalingTarget stated = request.target();
+    String check = request.check().name().strip();
+    if (Orchestrator.ofSource(request.check().source()) != Orchestrator.NOMAD) {
+      return CompletableFuture.completedFuture(request);
+    }
+    CompletionStage<ScalingTarget> target =
+        request.options().dryRun()
+            ? CompletableFuture.completedFuture(refusals.names().find(stated, check))
+            : refusals.names().assign(stated, check, clock.instant());
+    return target.thenApply(known ->
+        new PlanRequest(
+            known, request.check(), request.counts(), request.options(), request.reported()));
   }
 
   private PlanRequest read(byte[] body, boolean tokenInHeader, boolean dryRun) {

@@ -6,13 +6,13 @@ import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.PluginSamples;
-import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.source.LoadSources;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.PlanRequest;
+import io.productify.optimizer.state.ApplicationNames;
 import io.productify.optimizer.view.Excerpt;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -62,28 +62,41 @@ record Refusals(
     if (!reader.violations(check).isEmpty()) {
       return;
     }
-    new IdentityReader(check, new ArrayList<>())
+    IdentityReader identities = new IdentityReader(check, new ArrayList<>());
+    identities
         .read(sources)
-        .or(() -> withoutLoad(check))
-        .map(identity ->
+        .or(() ->
+            withoutLoad(check).map(identity -> identities.target(text(check.group()), identity)))
+        .map(stated -> names().findRefused(stated, text(check.name())))
+        .map(target ->
             DecisionSummary.ofEvent(
                 stamps.get(),
-                ScalingTarget.of(text(check.group()), identity, text(check.task())),
+                target,
                 new PlanRequest.Check(
                     text(check.name()), text(check.source()), new PluginSamples("", List.of())),
                 new PlanRequest.Counts(running, 0, Limits.NONE),
-                "the policy is refused: " + Excerpt.of(mistake, LONGEST_REASON)))
+                "the policy%s is refused: %s"
+                    .formatted(
+                        target
+                            .placement()
+                            .map(place -> " of " + Excerpt.of(place.text()))
+                            .orElse(""),
+                        Excerpt.of(mistake.strip(), LONGEST_REASON))))
         .ifPresent(row -> committer.listener().failed(row.refused(committer.mode())));
+  }
+
+  ApplicationNames names() {
+    return committer.states().names();
   }
 
   /** Names an application whose load cannot be parsed. */
   private static Optional<Identity> withoutLoad(OptimizeRequest.Check check) {
-    return Stream.of(text(check.job()), text(check.load()))
+    return Stream.of(text(check.job()), text(check.nomadJob()), text(check.load()))
         .filter(name -> !name.isBlank())
         .findFirst()
         .map(name ->
             new Identity(
-                name.replaceAll("[^A-Za-z0-9_.:@-]", "_"),
+                Identity.inRoute(name),
                 text(check.namespace()),
                 text(check.job()),
                 Optional.empty(),

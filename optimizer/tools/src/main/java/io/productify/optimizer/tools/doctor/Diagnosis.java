@@ -202,7 +202,7 @@ record Diagnosis(
             subject,
             "none, so the history tells no capacity: turn on the proxy's health checks"
                 + switch (platform) {
-                  case NOMAD -> ", or scrape Nomad and set namespace and job";
+                  case NOMAD -> ", or scrape Nomad";
                   case SWARM -> "";
                   case KUBERNETES ->
                       ", or scrape kube-state-metrics and name the workload with --namespace and --app";
@@ -230,8 +230,8 @@ record Diagnosis(
     }
     return Finding.note(
         subject,
-        target.identity().job().isEmpty()
-            ? "not tied to this load, because no job is named. For CPU as a secondary metric and the reactive rules, set job and group"
+        target.replicas().identity().job().isEmpty()
+            ? "not checked. The plugin takes the job and the group from Nomad; to check their series here, add --job and --group"
             : "none of this job: check namespace, group and job, which is its name and not its ID, and set publish_allocation_metrics in Nomad");
   }
 }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.ToIntBiFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -115,6 +116,14 @@ record NomadDiagnosis(
     if (!check.enabled()) {
       return Finding.note(subject, "the policy is not enabled, or its job is stopped");
     }
+    // One of two jobs with the same check has the mistake of both.
+    Optional<String> refusal =
+        scraped.errors().values().stream()
+            .filter(error -> error.contains(" " + subject + " "))
+            .findAny();
+    if (refusal.isPresent()) {
+      return Finding.fault(subject, refusal.get() + "; " + limits(check));
+    }
     try {
       ScalingTarget target = targetOf(check);
       Finding load =
@@ -126,25 +135,46 @@ record NomadDiagnosis(
       return new Finding(
           Collections.max(List.of(load.state(), asked.state())),
           subject,
-          "%s: %s; %s"
-              .formatted(target.identity().loadOrDefault().text(), load.text(), asked.text()));
+          "%s: %s; %s; %s"
+              .formatted(
+                  target.identity().loadOrDefault().text(),
+                  load.text(),
+                  asked.text(),
+                  limits(check)));
     } catch (IllegalArgumentException e) {
       return Finding.fault(subject, "its load cannot be read: " + e.getMessage());
     }
+  }
+
+  /** The plugin takes those of the scaling block, unless its own block has tighter ones. */
+  private static String limits(Check check) {
+    ToIntBiFunction<String, Integer> tighter =
+        (key, outer) ->
+            Optional.ofNullable(check.block().get(key))
+                .map(String::strip)
+                .filter(text -> text.matches("[1-9]\\d{0,5}"))
+                .map(text -> Math.max(check.min(), Math.min(check.max(), Integer.parseInt(text))))
+                .orElse(outer);
+    return "%d to %d replicas"
+        .formatted(tighter.applyAsInt("min", check.min()), tighter.applyAsInt("max", check.max()));
   }
 
   private Finding asked(ScalingTarget target, Finding load) {
     if (!scraped.hasOptimizer()) {
       return Finding.note("", "let Prometheus scrape the optimizer, to see whether that is asked");
     }
-    if (scraped.plans(target)) {
+    String error = scraped.errors().get(target.place());
+    if (error != null && !error.isEmpty()) {
+      return Finding.fault("", "the optimizer has no plan for it: " + error);
+    }
+    if (error != null || scraped.plans(target)) {
       return Finding.ok("", "the optimizer is asked for it");
     }
     return Finding.fault(
         "",
         load.isFault()
             ? "the optimizer has no plan for it"
-            : "the optimizer is not asked for it, or refuses it: check the agent's namespace, token and log");
+            : "the optimizer is not asked for it: check that an agent runs, and its namespace, token and log");
   }
 
   /** Names the application as the plugin does, to which a query of Nomad's APM tells the group. */
@@ -153,7 +183,7 @@ record NomadDiagnosis(
     block.values().removeIf(String::isBlank);
     Optional<NamedLoad> load =
         Optional.ofNullable(block.get("load")).map(text -> NamedLoad.parse(text, check.query()));
-    if (NOMAD_QUERY.matcher(check.query()).matches()) {
+    if (NOMAD_QUERY.matcher(check.query()).matches() || load.filter(NamedLoad::isCpu).isPresent()) {
       block.putIfAbsent("group", check.group());
       if (load.filter(NamedLoad::isCpu).isPresent()) {
         block.putIfAbsent("job", check.job());
@@ -168,14 +198,18 @@ record NomadDiagnosis(
             .findFirst()
             .or(() -> load.map(named -> Identity.nameFor(named, value.apply("job"))))
             .orElseThrow(() -> new IllegalArgumentException("set load in the strategy block"));
-    return ScalingTarget.of(
-        value.apply("group"),
-        new Identity(
-            name,
-            value.apply("namespace"),
-            value.apply("job"),
-            load,
-            LabelMatcher.parseAll(value.apply("load_matchers"))),
-        value.apply("task"));
+    ScalingTarget stated =
+        ScalingTarget.of(
+            value.apply("group"),
+            new Identity(
+                name,
+                value.apply("namespace"),
+                value.apply("job"),
+                load,
+                LabelMatcher.parseAll(value.apply("load_matchers"))),
+            value.apply("task"));
+    String task = load.isPresent() ? value.apply("task") : stated.task();
+    return stated.at(
+        new ScalingTarget.Placement("", check.namespace(), check.job(), check.group(), task));
   }
 }

@@ -29,6 +29,7 @@ class NomadDiagnosisTest {
   private final Map<String, String> answers =
       new ConcurrentHashMap<>(Map.of("/v1/namespaces?namespace=*", "[{'Name': 'prod'}]"));
 
+  private final Map<String, String> errors = new ConcurrentHashMap<>();
   private final List<String> asked = new CopyOnWriteArrayList<>();
 
   /** Lists a policy for each job. Those whose name begins with "lost" cannot be read. */
@@ -44,9 +45,9 @@ class NomadDiagnosisTest {
         .forEach(name ->
             answers.put(
                 "/v1/scaling/policy/" + name + "?namespace=prod",
-                ("{'Enabled': true, "
+                ("{'Enabled': true, 'Min': 2, 'Max': 20, "
                         + target
-                        + ", 'Policy': {'check': [{'load': [{'strategy': [{'any': [{'load': 'http:%1$s'}]}]}]}]}}")
+                        + ", 'Policy': {'check': [{'load': [{'strategy': [{'any': [{'load': 'http:%1$s', 'max': 9}]}]}]}]}}")
                     .formatted(name)));
   }
 
@@ -79,7 +80,7 @@ class NomadDiagnosisTest {
     try (NomadPolicies nomad = new NomadPolicies(access, Optional.empty())) {
       return new NomadDiagnosis(
               nomad,
-              new ScrapedSetup(Set.of(scrapedNamespaces), false, Set.of()),
+              new ScrapedSetup(Set.of(scrapedNamespaces), false, Set.of(), errors),
               target -> new Finding(State.OK, "", "5 requests/s"))
           .findings(Optional.empty()).stream()
               .map(finding -> finding.subject() + " " + finding.text())
@@ -99,6 +100,17 @@ class NomadDiagnosisTest {
             "namespace prod policies that are not checked: 3, such as that of lost1/web; status 500")
         .anyMatch(line -> line.startsWith("prod/api/web http:api: 5 requests/s"))
         .anyMatch(line -> line.startsWith("prod/web/web http:web: 5 requests/s"));
+  }
+
+  @Test
+  void aRefusalIsTheOnlyFindingOfItsJobAndEachHasItsLimits() throws IOException {
+    jobs("api", "shop");
+    errors.put("prod/shop/web", "the policy of prod/shop/web is refused: a typo");
+
+    assertThat(findings())
+        .contains("prod/shop/web the policy of prod/shop/web is refused: a typo; 2 to 9 replicas")
+        .anyMatch(
+            line -> line.startsWith("prod/api/web http:api") && line.endsWith("; 2 to 9 replicas"));
   }
 
   @Test

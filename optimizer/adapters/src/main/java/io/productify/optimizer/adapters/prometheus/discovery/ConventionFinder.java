@@ -59,11 +59,14 @@ public final class ConventionFinder {
    */
   public Uni<SeriesSettings> current(QueryApi client, ScalingTarget target, Instant now) {
     if (!isDue(target, now)) {
-      return Uni.createFrom().item(known(target.app()));
+      return Uni.createFrom().item(known(target.seriesKey()));
     }
     List<ScalingTarget> one = List.of(target);
     Uni<List<ConventionSearch.Sighting>> past =
-        found.expiry(target.app()).filter(last -> last.ageSeconds(now) < STEP_SECONDS).isPresent()
+        found
+                .expiry(target.seriesKey())
+                .filter(last -> last.ageSeconds(now) < STEP_SECONDS)
+                .isPresent()
             ? Uni.createFrom().item(List.of())
             : inPast(
                 client, search(client, one), quarters(settings.windowAt(now)), PromQl::selector);
@@ -79,12 +82,12 @@ public final class ConventionFinder {
 
   /** Tells whether the next reading of an application would search. */
   public boolean isDue(ScalingTarget target, Instant now) {
-    return hasConventions(target) && found.isDue(target.app(), now);
+    return hasConventions(target) && found.isDue(target.seriesKey(), now);
   }
 
   /** Tells whether a load has conventions, and has had no series in any. */
   public boolean isUnknown(ScalingTarget target) {
-    return hasConventions(target) && last(target.app()).isEmpty();
+    return hasConventions(target) && last(target.seriesKey()).isEmpty();
   }
 
   private boolean hasConventions(ScalingTarget target) {
@@ -97,7 +100,7 @@ public final class ConventionFinder {
 
   /** Searches again for a batch if one of its members is due. */
   public Uni<Void> refresh(QueryApi client, List<ScalingTarget> batch, Instant now) {
-    List<ScalingTarget> near = found.toRefresh(batch, ScalingTarget::app, now);
+    List<ScalingTarget> near = found.toRefresh(batch, ScalingTarget::seriesKey, now);
     if (near.isEmpty() || !hasConventions(near.get(0))) {
       return Uni.createFrom().voidItem();
     }
@@ -133,7 +136,7 @@ public final class ConventionFinder {
    */
   private SeriesSettings learn(
       ConventionSearch search, List<ConventionSearch.Sighting> sightings, Instant now) {
-    String app = search.load().target().app();
+    String app = search.load().target().seriesKey();
     Map<Integer, Seen> seen = new HashMap<>(found.last(app).map(Found::seen).orElse(Map.of()));
     long oldest = settings.windowAt(now).startEpochSecond();
     seen.values().removeIf(each -> !sightings.isEmpty() && each.epochSecond() < oldest);

@@ -73,7 +73,7 @@ public final class MissingLoads {
    * the next reading. Never fails.
    */
   public Uni<Void> examine(ScalingTarget target, Instant now) {
-    String app = target.app();
+    String app = target.seriesKey();
     if (!found.isDue(app, now)) {
       return Uni.createFrom().voidItem();
     }

@@ -20,6 +20,10 @@ public record NomadSeries(ScalingTarget target) {
   public static final String JOB = "job";
   public static final String EXPORTED_JOB = "exported_job";
 
+  public NomadSeries {
+    target = target.replicas();
+  }
+
   /** Returns the series of a metric that each task of an allocation has. */
   public String ofTask(String metric) {
     return ofTask(metric, UnaryOperator.identity());

@@ -98,6 +98,6 @@ public final class Load {
   }
 
   public String app() {
-    return target.app();
+    return target.seriesKey();
   }
 }

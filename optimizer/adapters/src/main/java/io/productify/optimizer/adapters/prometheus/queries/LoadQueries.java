@@ -35,7 +35,8 @@ public sealed interface LoadQueries
     NamedLoad load = targets.get(0).identity().loadOrDefault();
     settings.sources().requireReadable(load);
     if (load.isCpu()) {
-      return new CpuQueries(new CpuSeries(settings, targets), rates);
+      return new CpuQueries(
+          new CpuSeries(settings, targets.stream().map(ScalingTarget::replicas).toList()), rates);
     }
     if (load.isQuery()) {
       return new CheckQuery(load.name(), rates);

@@ -103,16 +103,24 @@ public final class ApplicationReader {
     return conventions.last(app);
   }
 
+  /** Returns the query of the load that was read last, as one number. */
+  public Optional<String> loadQuery(ScalingTarget target) {
+    return Optional.ofNullable(loads.get(target))
+        .map(load ->
+            "sum(%s)"
+                .formatted(load.queries(client.dialect()).requestRate(load.spans().seconds())));
+  }
+
   /** Returns the load of an application as it was found last. */
   private Load known(ScalingTarget target) {
-    return load(target, conventions.known(target.app()));
+    return load(target, conventions.known(target.seriesKey()));
   }
 
   /** Reads with all conventions, of which the past may have had any. */
   public Uni<MetricsWindow> history(ScalingTarget target, TimeGrid grid) {
     ScalingTarget own = roster(target).flatMap(Roster::own).map(target::where).orElse(target);
     return histories.read(
-        new Load(own, missing.series(target.app()), settings.assumedSpans()), grid);
+        new Load(own, missing.series(target.seriesKey()), settings.assumedSpans()), grid);
   }
 
   private Optional<Roster> roster(ScalingTarget target) {
@@ -137,7 +145,7 @@ public final class ApplicationReader {
         () ->
             OwnSeries.of(
                 query,
-                found(target.app())
+                found(target.seriesKey())
                     .flatMap(any -> known(target).queries(client.dialect()).ofSource()),
                 settings.series()),
         query.now());
@@ -188,7 +196,7 @@ public final class ApplicationReader {
   /** A missing load is read again if its cause shows that it is only idle. */
   private Uni<MetricsReading> alone(MetricsQuery query) {
     ScalingTarget target = query.target();
-    SeriesSettings before = missing.series(target.app());
+    SeriesSettings before = missing.series(target.seriesKey());
     boolean searches = conventions.isDue(target, query.now());
     return conventions
         .current(client, target, query.now())
@@ -197,10 +205,10 @@ public final class ApplicationReader {
         .call(read ->
             read.hasRate() ? Uni.createFrom().voidItem() : missing.examine(target, query.now()))
         .flatMap(read -> {
-          if (missing.series(target.app()).equals(before)) {
+          if (missing.series(target.seriesKey()).equals(before)) {
             return reading(query, read);
           }
-          conventions.doubt(target.app());
+          conventions.doubt(target.seriesKey());
           return alone(query);
         });
   }
@@ -243,10 +251,13 @@ public final class ApplicationReader {
   }
 
   private Load load(ScalingTarget target, SeriesSettings series) {
-    RateSpans spans = rhythms.spans(target.app());
+    RateSpans spans = rhythms.spans(target.seriesKey());
     Load known = loads.get(target);
     Load load =
-        known == null || known.target().refusalsApart() != target.refusalsApart()
+        known == null
+                || known.target().refusalsApart() != target.refusalsApart()
+                || !known.target().identity().equals(target.identity())
+                || !known.target().placement().equals(target.placement())
             ? new Load(target, series, spans)
             : known.with(series, spans);
     loads.put(target, load);
@@ -298,7 +309,7 @@ public final class ApplicationReader {
 
   /** Has conventions and rhythm read again if the load suggests that they have changed. */
   private void raiseDoubts(MetricsQuery query, Read read, LoadQueries load) {
-    String app = query.target().app();
+    String app = query.target().seriesKey();
     ScrapedLoad scraped = read.scraped();
     if (!read.hasRate() || (!read.load().spans().isFlushed() && scraped.restsAndJumps())) {
       rhythms.doubt(app);
@@ -339,7 +350,7 @@ public final class ApplicationReader {
     LoadQueries all = Load.assumed(settings, target).queries(client.dialect());
     String hint =
         missing
-            .nearestName(target.app())
+            .nearestName(target.seriesKey())
             .map(name -> "did you mean %s? It ".formatted(PromQl.quoted(name)))
             .orElse("");
     return new Search(

@@ -95,7 +95,7 @@ public record ReplicaCounts(ScalingTarget target, LoadQueries load, int span) {
 
   /** A policy that names its load and no job most likely belongs to the job of that name. */
   private Stream<ScalingTarget> nomadTargets() {
-    Identity identity = target.identity();
+    Identity identity = target.replicas().identity();
     Stream<ScalingTarget> guessed =
         names()
             .filter(any -> identity.job().isEmpty() && identity.load().isPresent())
@@ -104,7 +104,7 @@ public record ReplicaCounts(ScalingTarget target, LoadQueries load, int span) {
                     target.group(),
                     new Identity(job, identity.namespace(), job, Optional.empty(), List.of()),
                     ""));
-    return Stream.concat(guessed, Stream.of(target));
+    return Stream.concat(guessed, Stream.of(target.replicas()));
   }
 
   private String allocations(ScalingTarget selected) {
