@@ -257,7 +257,7 @@ public record OptimizeRequest(
    */
   PlanRequest toPlanRequest(List<Violation> violations, LoadSources sources) {
     if (!text(mistake).isEmpty()) {
-      violations.addFirst(new Violation("", Excerpt.of(text(mistake), 1000)));
+      violations.addFirst(new Violation("mistake", Excerpt.of(text(mistake), 1000)));
     }
     Optional<ScalingTarget> target =
         Optional.ofNullable(check)

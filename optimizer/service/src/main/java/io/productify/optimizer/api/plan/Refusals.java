@@ -46,7 +46,7 @@ record Refusals(
           running.intValue(),
           violations.stream()
               .map(wrong ->
-                  wrong.field().replaceFirst("^(overrides|check)\\.", "")
+                  wrong.field().replaceFirst("^(overrides|check)\\.|^mistake$", "")
                       + " "
                       + wrong.message().split(", known are", 2)[0])
               .collect(Collectors.joining("; ")));
