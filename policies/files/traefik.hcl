@@ -37,9 +37,8 @@ scaling "cart-web" {
         # A short dip of the load removes no replica: it would take a deployment and a start to return.
         scale_down_stabilization = "1m"
 
-        # The agent tells the plugin neither the job nor the limits. The names tell this application
-        # from its namesakes; a change of them begins the learning anew. With the limits, plans
-        # stay within them, and the console shows when they bind.
+        # Nomad does not know a policy in a file, so the plugin cannot take the job and the limits
+        # from there. A change of the names begins the learning anew.
         namespace = "default"
         job       = "cart"
         min       = 1

@@ -100,13 +100,18 @@ class PolicyFilesTest {
     ofFile.remove("type");
     ((ObjectNode) Hcl.block(ofFile, "policy")).remove("target");
 
+    for (JsonNode scaling : List.of(ofFile, ofJob)) {
+      strategies(scaling)
+          .forEach(block -> ((ObjectNode) block).remove(List.of("namespace", "job", "min", "max")));
+    }
+
     assertThat(ofJob).isEqualTo(ofFile);
   }
 
   @ParameterizedTest
   @MethodSource("ofJobs")
-  void theStrategyBlockRepeatsTheLimitsOfThePolicy(Shipped policy) {
-    JsonNode scaling = scalingOfJob(policy);
+  void theStrategyBlockOfAFileRepeatsTheLimitsOfThePolicy(Shipped policy) {
+    JsonNode scaling = scalingOfFile(policy);
 
     assertThat(strategies(scaling))
         .isNotEmpty()
