@@ -161,7 +161,7 @@ public final class NomadPolicies implements AutoCloseable {
   }
 
   /** Tells whether Nomad has something at a path. */
-  boolean has(String path, String namespace, String capability) {
+  public boolean has(String path, String namespace, String capability) {
     return ask(
         HttpMethod.GET,
         path,
@@ -170,7 +170,8 @@ public final class NomadPolicies implements AutoCloseable {
             answer.statusCode() != NOT_FOUND && !NomadClient.body(answer, capability).isEmpty());
   }
 
-  void post(String path, String namespace, String capability, JsonNode body) {
+  /** Sends a change that needs a capability. */
+  public void post(String path, String namespace, String capability, JsonNode body) {
     joined(
         client.send(
             HttpMethod.POST,
@@ -179,7 +180,8 @@ public final class NomadPolicies implements AutoCloseable {
             answer -> NomadClient.body(answer, capability)));
   }
 
-  JsonNode read(String path, String namespace, String capability) {
+  /** Reads a path that needs a capability. */
+  public JsonNode read(String path, String namespace, String capability) {
     String body =
         ask(HttpMethod.GET, path, namespace, answer -> NomadClient.body(answer, capability));
     try {
@@ -207,7 +209,7 @@ public final class NomadPolicies implements AutoCloseable {
     }
   }
 
-  static String escaped(String name) {
+  public static String escaped(String name) {
     return URLEncoder.encode(name, StandardCharsets.UTF_8);
   }
 

@@ -1,6 +1,5 @@
 package io.productify.optimizer.tools.deploy;
 
-import io.productify.optimizer.adapters.nomad.DeployRoom;
 import io.productify.optimizer.adapters.nomad.NomadPolicies;
 import io.productify.optimizer.tools.Tool;
 import io.productify.optimizer.tools.options.TypedDuration;

@@ -1,8 +1,9 @@
-package io.productify.optimizer.adapters.nomad;
+package io.productify.optimizer.tools.deploy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.productify.optimizer.adapters.nomad.NomadPolicies;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +18,7 @@ import java.util.function.BooleanSupplier;
  * scale-up during it. The scaling event tells the plugin for how long to remove none. Each method
  * blocks, and fails with an {@code IllegalArgumentException} that has the remedy.
  */
-public record DeployRoom(NomadPolicies nomad, String namespace, String job, Clock clock) {
+record DeployRoom(NomadPolicies nomad, String namespace, String job, Clock clock) {
 
   /** The plugin reads this key of an event's meta data. */
   private static final String HOLD = "productify_hold_seconds";
@@ -37,16 +38,16 @@ public record DeployRoom(NomadPolicies nomad, String namespace, String job, Cloc
    * @param takenOut those that the update stops at a time
    * @param after the count that runs now
    */
-  public record Room(int before, int serving, int takenOut, int after) {
+  record Room(int before, int serving, int takenOut, int after) {
 
     /** Returns the replicas for which the policy's maximum leaves no room. */
-    public int missing() {
+    int missing() {
       return Math.max(0, serving + takenOut - after);
     }
   }
 
   /** Returns the groups that have an enabled scaling block. */
-  public List<String> scaledGroups() {
+  List<String> scaledGroups() {
     return read("")
         .path("TaskGroups")
         .valueStream()
@@ -60,7 +61,7 @@ public record DeployRoom(NomadPolicies nomad, String namespace, String job, Cloc
    *
    * @param hold the time for which no replica is removed, and the longest wait
    */
-  public Room make(String group, Duration hold) {
+  Room make(String group, Duration hold) {
     Instant end = clock.instant().plus(hold);
     await(end, "an earlier deployment has not ended", () -> hasEnded(read("/deployment")));
     JsonNode registered = read("");
@@ -176,7 +177,7 @@ public record DeployRoom(NomadPolicies nomad, String namespace, String job, Cloc
   }
 
   /** Tells whether Nomad has the job. */
-  public boolean exists() {
+  boolean exists() {
     return nomad.has(path(""), namespace, "read-job");
   }
 }
