@@ -25,6 +25,7 @@ import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.NoSuchElementException;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
@@ -221,8 +222,8 @@ final class Browser implements AutoCloseable {
           () -> {
             try {
               return condition.getAsBoolean();
-            } catch (StaleElementReferenceException e) {
-              // The page was drawn anew while it was looked at.
+            } catch (StaleElementReferenceException | NoSuchElementException e) {
+              // The page is not drawn yet, or was drawn anew while it was looked at.
               return false;
             }
           });
