@@ -47,6 +47,50 @@
       <groupId>io.smallrye.config</groupId>
       <artifactId>smallrye-config-source-yaml</artifactId>
     </dependency>
+
+    <!-- validate runs the PolicyReader of each caller, without the libraries for its platform. -->
+    <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>client</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>strategy-plugin</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>swarm</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.productify</groupId>
+      <artifactId>kubernetes</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.productify</groupId>
       <artifactId>optimizer-core</artifactId>
@@ -86,6 +130,18 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>../../deploy/kubernetes/chart/templates</directory>
+        <includes>
+          <include>crd.yaml</include>
+        </includes>
+        <targetPath>validate</targetPath>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>io.quarkus</groupId>

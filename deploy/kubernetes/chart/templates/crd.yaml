@@ -1,4 +1,5 @@
 # It is a template, because Helm does not upgrade the files in crds/.
+# Keep it plain YAML: optimizer validate reads it too.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata:
@@ -168,13 +169,16 @@ spec:
                   description: Ignores small and short changes. A share of the nodes has the controller's defaults, a load none.
                   type: object
                   properties:
-                    {{- range list "scaleUp" "scaleDown" }}
-                    {{ . }}:
+                    scaleUp:
                       type: object
                       properties:
                         stabilizationWindowSeconds: {type: integer, minimum: 0, maximum: 86400}
                         tolerancePercent: {type: integer, minimum: 0, maximum: 100}
-                    {{- end }}
+                    scaleDown:
+                      type: object
+                      properties:
+                        stabilizationWindowSeconds: {type: integer, minimum: 0, maximum: 86400}
+                        tolerancePercent: {type: integer, minimum: 0, maximum: 100}
             status:
               type: object
               properties:

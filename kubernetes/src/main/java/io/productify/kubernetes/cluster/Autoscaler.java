@@ -23,7 +23,7 @@ public record Autoscaler(
   static final String API_VERSION = "productify.io/v1alpha1";
   static final String PLURAL = "productifyautoscalers";
 
-  static final String KIND = "ProductifyAutoscaler";
+  public static final String KIND = "ProductifyAutoscaler";
 
   /** The label of a resource that the controller has made. */
   static final String MANAGED_BY = "app.kubernetes.io/managed-by";
@@ -53,7 +53,7 @@ public record Autoscaler(
     }
   }
 
-  static Autoscaler of(Json object) {
+  public static Autoscaler of(Json object) {
     Map<String, String> pauses = object.texts("metadata/annotations");
     pauses.keySet().removeIf(key -> !key.startsWith("productify.io/pause"));
     return new Autoscaler(

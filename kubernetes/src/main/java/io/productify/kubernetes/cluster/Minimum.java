@@ -29,6 +29,10 @@ public record Minimum(
     boolean recorded,
     Setter setter) {
   public static final String DECLARED = "productify.io/min-replicas";
+
+  /** The user's annotation, and those that the controller writes. */
+  public static final List<String> ANNOTATIONS = List.of(DECLARED, Writes.OWN, Writes.LAST_WRITE);
+
   private static final String OF_AN_HPA = "minReplicas";
   private static final int DEFAULT_MAX_OF_KEDA = 100;
 

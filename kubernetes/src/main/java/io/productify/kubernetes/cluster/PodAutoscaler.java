@@ -65,7 +65,7 @@ public record PodAutoscaler(
           Wishes.PAUSE_SCALE_UP,
           Minimum.DECLARED);
 
-  static PodAutoscaler ofHpa(Json given) {
+  public static PodAutoscaler ofHpa(Json given) {
     Json object = withoutCopies(given);
     return new PodAutoscaler(
         Reference.of("autoscaling/v2", "HorizontalPodAutoscaler", object),
@@ -82,7 +82,7 @@ public record PodAutoscaler(
         Traits.of(object));
   }
 
-  static PodAutoscaler ofScaledObject(Json given) {
+  public static PodAutoscaler ofScaledObject(Json given) {
     Json object =
         withDefault(
             withDefault(withoutCopies(given), "spec/scaleTargetRef/apiVersion", "apps/v1"),

@@ -87,6 +87,16 @@ final class Assistant {
         && Duration.between(writtenAt, now).abs().compareTo(Conflicts.QUIET_LIMIT) < 0) {
       throw new ApiFailure(409, "the watch has not shown the last write yet");
     }
+    requireUsableMinimum(scaler);
+    if (!mayPatch) {
+      patching(scaler, () -> setup.cluster().requireRightToPatch(scaler));
+      mayPatch = true;
+      raised = scaler.minimum().written();
+    }
+    return scaler;
+  }
+
+  static void requireUsableMinimum(PodAutoscaler scaler) {
     if (!scaler.minimum().declared().isEmpty() && !scaler.minimum().isDeclared()) {
       throw new NotReady(
           Reason.INVALID_ANNOTATION,
@@ -98,12 +108,6 @@ final class Assistant {
                   scaler.minimum().lowest(),
                   scaler.max()));
     }
-    if (!mayPatch) {
-      patching(scaler, () -> setup.cluster().requireRightToPatch(scaler));
-      mayPatch = true;
-      raised = scaler.minimum().written();
-    }
-    return scaler;
   }
 
   /** Runs a request, and names the remedy of a refusal. */

@@ -172,7 +172,7 @@ public final class Planner {
             .collect(Collectors.joining("; ")));
   }
 
-  private static String fieldOf(String ofTheRequest) {
+  static String fieldOf(String ofTheRequest) {
     String own = PlanRequest.OWN_FIELDS.getOrDefault(ofTheRequest.replace("overrides.", ""), "");
     return own.startsWith("load/")
         ? own.replace('/', '.')

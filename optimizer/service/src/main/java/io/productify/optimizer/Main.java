@@ -12,6 +12,7 @@ import io.productify.optimizer.tools.exporter.DemoExporter;
 import io.productify.optimizer.tools.report.Calibrate;
 import io.productify.optimizer.tools.report.Report;
 import io.productify.optimizer.tools.selectorder.SelectOrder;
+import io.productify.optimizer.validate.Validate;
 import io.productify.optimizer.view.Version;
 import io.productify.optimizer.wiring.EngineWiring;
 import io.quarkus.runtime.Quarkus;
@@ -47,6 +48,7 @@ public final class Main {
         .addSubcommand(new Report(Clock.systemUTC()))
         .addSubcommand(new Doctor(Clock.systemUTC()))
         .addSubcommand(new PrepareDeploy(Clock.systemUTC()))
+        .addSubcommand(new Validate())
         .addSubcommand(new Demo())
         .addSubcommand(new Serve())
         .addSubcommand(new Commands.Pause())

@@ -59,6 +59,7 @@ class ArchitectureTest {
           "simulation",
           "tools",
           "api",
+          "validate",
           "demo",
           "telemetry",
           "tls",

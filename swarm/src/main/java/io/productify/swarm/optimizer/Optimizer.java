@@ -51,7 +51,7 @@ public final class Optimizer {
       return new Question(other, cluster, signals, countReset, interval, dryRun);
     }
 
-    Json body(Labels labels) {
+    public Json body(Labels labels) {
       int current = Math.min(cluster.running(service), service.replicas());
       long memory = Math.max(service.limit().memoryBytes(), service.reservation().memoryBytes());
       Map<String, Object> body = new LinkedHashMap<>();
@@ -165,17 +165,17 @@ public final class Optimizer {
 
   private static Map<String, String> wrongLabels(CallFailure refusal, Labels labels) {
     Map<String, String> wrong = new TreeMap<>();
-    refusal
-        .violations()
-        .forEach((field, why) ->
-            wrong.put(
-                field
-                    .replace("overrides.", "")
-                    .replace("check.metric_app_name", "app")
-                    .replace("check.", ""),
-                why));
+    refusal.violations().forEach((field, why) -> wrong.put(labelOf(field), why));
     wrong.keySet().removeIf(label -> labels.get(label).isEmpty());
     return wrong;
+  }
+
+  /** Returns the label, without its prefix, that sets a field of a request. */
+  public static String labelOf(String field) {
+    return field
+        .replace("overrides.", "")
+        .replace("check.metric_app_name", "app")
+        .replace("check.", "");
   }
 
   /** Returns the client, for calls that need no labels. */

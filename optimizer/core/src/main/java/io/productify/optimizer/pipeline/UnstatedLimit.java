@@ -30,7 +30,7 @@ record UnstatedLimit(
 
   /** Returns the sentence; empty unless the line would lower the count of a healthy service. */
   Optional<String> advice() {
-    if (problem.terms().slo().isEmpty() || statesALimit() || !isCalm()) {
+    if (problem.terms().slo().isEmpty() || parameters.statesALimit() || !isCalm()) {
       return Optional.empty();
     }
     Need need = load.lesson().need();
@@ -38,12 +38,6 @@ record UnstatedLimit(
         .map(UnstatedLimit::ofCpu)
         .or(() -> need.capacity().filter(this::mayBeHigher).flatMap(this::ofRequests))
         .flatMap(this::sentence);
-  }
-
-  private boolean statesALimit() {
-    return parameters.capacityPerReplica(1).isPresent()
-        || parameters.concurrencyPerReplica().isPresent()
-        || parameters.maxCpuShare().isPresent();
   }
 
   /** Beside an HPA, its target holds the count. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.error.YAMLException;
 
 /** Reads the policy file, which has layers of policies in YAML. */
-final class PolicyFile {
+public final class PolicyFile {
 
   private static final Set<String> SECTIONS = Set.of("defaults", "templates", "applications");
 
@@ -35,7 +35,7 @@ final class PolicyFile {
    *
    * @throws IllegalArgumentException if the file is invalid
    */
-  static Supplier<PolicyCatalog> at(Path file) {
+  public static Supplier<PolicyCatalog> at(Path file) {
     return new ReloadedFiles<>(List.of(file), new PolicyFile(file)::read);
   }
 

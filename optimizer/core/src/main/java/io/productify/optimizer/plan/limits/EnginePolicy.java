@@ -18,9 +18,9 @@ import java.util.Set;
  * Makes {@code enabled}, {@code min_replicas} and {@code max_replicas} of a scaling policy act with
  * every engine, and names the settings that the engine does not use.
  */
-record EnginePolicy(PolicyResolver policies) {
+public record EnginePolicy(PolicyResolver policies) {
 
-  PlanningContext applyTo(PlanningContext context) {
+  public PlanningContext applyTo(PlanningContext context) {
     PlanRequest request = context.request();
     Engine engine = context.engine();
     PolicyCatalog catalog = policies.catalog().get();

@@ -34,6 +34,11 @@ public record Pause(Instant downUntil, Instant upUntil) {
     return value.equals(true) ? Instant.MAX : Instant.MIN;
   }
 
+  /** Tells whether a value of a pause's parameter was given with an end that cannot be read. */
+  public static boolean isMistyped(Object value) {
+    return value.equals(UNREADABLE);
+  }
+
   public boolean stopsScaleDowns(Instant now) {
     return now.isBefore(downUntil);
   }

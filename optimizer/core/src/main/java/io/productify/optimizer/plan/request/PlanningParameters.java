@@ -398,6 +398,13 @@ public final class PlanningParameters {
     return share(Parameter.MAX_CPU_UTILIZATION);
   }
 
+  /** Tells whether the limit of a replica is given, as a rate, a pool or a share of its CPU. */
+  public boolean statesALimit() {
+    return capacityPerReplica(1).isPresent()
+        || concurrencyPerReplica().isPresent()
+        || maxCpuShare().isPresent();
+  }
+
   /** Returns the share at which an earlier autoscaler has aimed, if it is typed. */
   public OptionalDouble targetCpuShare() {
     return share(Parameter.TARGET_CPU_UTILIZATION);

@@ -86,7 +86,7 @@ public final class RequestReader {
 
   private final Validator validator;
 
-  RequestReader(Validator validator) {
+  public RequestReader(Validator validator) {
     this.validator = validator;
   }
 

@@ -26,6 +26,9 @@ public record PolicyCatalog(
   /** The key in a request that names a template. */
   public static final String TEMPLATE = "template";
 
+  /** In the warning for a template that is missing. */
+  public static final String NO_SUCH_TEMPLATE = "names a template that is not in the policy file";
+
   /** An empty policy file. */
   public static final PolicyCatalog EMPTY = new PolicyCatalog(Map.of(), Map.of(), Map.of());
 
@@ -63,9 +66,7 @@ public record PolicyCatalog(
           if (templates.containsKey(name)) {
             putLegal("template " + name, templates.get(name), policy, warnings);
           } else {
-            warnings.accept(
-                "%s names a template that is not in the policy file; the defaults apply"
-                    .formatted(target.app()));
+            warnings.accept("%s %s; the defaults apply".formatted(target.app(), NO_SUCH_TEMPLATE));
           }
         });
     putLegal("request of " + target.app(), overrides, policy, warnings);
