@@ -101,8 +101,7 @@ class PolicyFilesTest {
     ((ObjectNode) Hcl.block(ofFile, "policy")).remove("target");
 
     for (JsonNode scaling : List.of(ofFile, ofJob)) {
-      strategies(scaling)
-          .forEach(block -> ((ObjectNode) block).remove(List.of("namespace", "job", "min", "max")));
+      strategies(scaling).forEach(block -> block.remove(List.of("namespace", "job", "min", "max")));
     }
 
     assertThat(ofJob).isEqualTo(ofFile);
