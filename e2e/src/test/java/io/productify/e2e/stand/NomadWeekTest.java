@@ -155,7 +155,7 @@ class NomadWeekTest {
   }
 
   private void freeze() {
-    stand.optimizer().order("pause", "shop", "--direction=down", "--comment=change freeze");
+    stand.optimizer().order("pause", "--group=web", "--direction=down", "--comment=change freeze");
     Await.until("the pause", () -> reason().contains("Scale-down is paused"));
     int frozen = shop.count();
     visitors.rate(USUAL);

@@ -6,6 +6,7 @@ import * as api from './api.js';
 import { element, html, onButton, render } from './format.js';
 
 /** @typedef {{ group?: string | null, app?: string | null }} Scope */
+/** @typedef {Scope & { identity?: { task_group?: string | null } }} Application */
 /** @typedef {Scope & { command: string, direction: string, comment: string, text: string }} Command */
 /** @typedef {{ given: Command | null, in_force: Command[], stored: boolean, read_only: boolean }} Answer */
 
@@ -53,9 +54,9 @@ let scopes = ofThePage;
 /** @type {Command[]} */
 let inForce = [];
 
-/** @param {{ summary?: Scope, applications?: Scope[] }} page the newest answer for an application or for the overview */
+/** @param {{ summary?: Application, applications?: Application[] }} page the newest answer for an application or for the overview */
 export function follow({ summary, applications = [] }) {
-  const groups = [...new Set((summary ? [summary] : applications).map(({ group }) => group))].filter(Boolean).sort().map((group) => ({ group }));
+  const groups = [...new Set((summary ? [summary] : applications).map(({ group, identity }) => identity?.task_group || group))].filter(Boolean).sort().map((group) => ({ group }));
   ofThePage = summary ? [{ group: summary.group, app: summary.app }, ...groups, {}] : [{}, ...groups];
 }
 

@@ -45,7 +45,7 @@ export const nameOf = ({ app, identity }) => identity?.name ?? app;
 
 /** Tells an application from its namesakes: namespace, job and group, then its load. */
 export function placeOf({ group, identity = {} }) {
-  const place = [identity.namespace, identity.job, group].filter(Boolean).join(' / ');
+  const place = [identity.namespace, identity.job, identity.task_group || group].filter(Boolean).join(' / ');
   return [place, identity.load, identity.load_matchers].filter(Boolean).join(' · ');
 }
 

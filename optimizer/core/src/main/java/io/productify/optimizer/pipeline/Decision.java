@@ -14,6 +14,7 @@ import io.productify.optimizer.plan.engine.binding.BindingLimits;
 import io.productify.optimizer.plan.engine.reactive.RuleInput;
 import io.productify.optimizer.plan.learning.Incident;
 import io.productify.optimizer.plan.limits.EffectiveLimits;
+import io.productify.optimizer.plan.reason.OrderRemarks;
 import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.Horizon;
 import io.productify.optimizer.plan.request.PlanRequest;

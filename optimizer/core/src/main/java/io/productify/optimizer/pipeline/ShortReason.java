@@ -12,6 +12,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.learning.Incident;
 import io.productify.optimizer.plan.learning.RequestNeed;
 import io.productify.optimizer.plan.reason.Figures;
+import io.productify.optimizer.plan.reason.OrderRemarks;
 import io.productify.optimizer.plan.reason.RequestReason;
 import io.productify.optimizer.plan.safety.Cause;
 import io.productify.optimizer.plan.safety.Floor;

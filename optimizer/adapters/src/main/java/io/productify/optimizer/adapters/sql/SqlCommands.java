@@ -39,6 +39,7 @@ public final class SqlCommands implements AutoCloseable {
       Command.Kind kind,
       @Nullable String group,
       @Nullable String app,
+      @Nullable String taskGroup,
       Command.Direction direction,
       String givenAt,
       String until,
@@ -48,6 +49,7 @@ public final class SqlCommands implements AutoCloseable {
           command.kind(),
           command.scope().group().orElse(null),
           command.scope().app().orElse(null),
+          command.scope().taskGroup().orElse(null),
           command.direction(),
           command.givenAt().toString(),
           command.until().toString(),
@@ -57,7 +59,8 @@ public final class SqlCommands implements AutoCloseable {
     Command toCommand() {
       return new Command(
           kind,
-          new Command.Scope(Optional.ofNullable(group), Optional.ofNullable(app)),
+          new Command.Scope(
+              Optional.ofNullable(group), Optional.ofNullable(app), Optional.ofNullable(taskGroup)),
           direction,
           Instant.parse(givenAt),
           Instant.parse(until),

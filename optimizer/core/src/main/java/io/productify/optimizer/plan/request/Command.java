@@ -47,8 +47,9 @@ public record Command(
    * One application, a group or all.
    *
    * @param app the key of an application, which then has its group too
+   * @param taskGroup that of the application on Nomad. Its policy need not state it as its group
    */
-  public record Scope(Optional<String> group, Optional<String> app) {
+  public record Scope(Optional<String> group, Optional<String> app, Optional<String> taskGroup) {
     public static final Scope ALL = new Scope(Optional.empty(), Optional.empty());
 
     public Scope {
@@ -57,13 +58,25 @@ public record Command(
       }
     }
 
+    public Scope(Optional<String> group, Optional<String> app) {
+      this(group, app, Optional.empty());
+    }
+
     public static Scope of(ScalingTarget target) {
-      return new Scope(Optional.of(target.group()), Optional.of(target.app()));
+      return new Scope(
+          Optional.of(target.group()),
+          Optional.of(target.app()),
+          target.placement().map(ScalingTarget.Placement::group));
     }
 
     public boolean includes(Scope other) {
-      return (group.isEmpty() || group.equals(other.group))
-          && (app.isEmpty() || app.equals(other.app));
+      return app.isPresent()
+          ? isSameAs(other)
+          : group.isEmpty() || group.equals(other.group) || group.equals(other.taskGroup);
+    }
+
+    boolean isSameAs(Scope other) {
+      return group.equals(other.group) && app.equals(other.app);
     }
 
     public boolean overlaps(Scope other) {

@@ -63,10 +63,10 @@ public record Commands(List<Command> all) {
   private static boolean replaces(Command given, Command earlier) {
     return switch (given.kind()) {
       case RESUME -> isAboutPauses(earlier) && given.scope().includes(earlier.scope());
-      case PAUSE -> earlier.kind() == Kind.PAUSE && given.scope().equals(earlier.scope());
+      case PAUSE -> earlier.kind() == Kind.PAUSE && given.scope().isSameAs(earlier.scope());
       case OBSERVE, OBSERVE_OFF ->
-          earlier.kind() == Kind.OBSERVE && given.scope().equals(earlier.scope());
-      case FORGET -> earlier.kind() == Kind.FORGET && given.scope().equals(earlier.scope());
+          earlier.kind() == Kind.OBSERVE && given.scope().isSameAs(earlier.scope());
+      case FORGET -> earlier.kind() == Kind.FORGET && given.scope().isSameAs(earlier.scope());
     };
   }
 

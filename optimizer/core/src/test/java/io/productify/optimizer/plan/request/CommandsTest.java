@@ -99,6 +99,22 @@ class CommandsTest {
   }
 
   @Test
+  void aGroupIncludesTheApplicationsThatNomadRunsInIt() {
+    ScalingTarget blog = ScalingTarget.of("", "blog", "server");
+    Scope placed =
+        Scope.of(blog.at(new ScalingTarget.Placement("1", "default", "blog", "web", "")));
+    Commands paused = given("pause web down");
+    Commands exempted =
+        paused.with(new Command(Kind.RESUME, placed, Direction.BOTH, NOON, Instant.MAX, ""));
+
+    assertThat(paused.about(placed).all()).hasSize(1);
+    assertThat(given("pause batch down").about(placed).all()).isEmpty();
+    assertThat(exempted.about(Scope.of(blog)).all())
+        .extracting(Command::kind)
+        .containsExactly(Kind.RESUME);
+  }
+
+  @Test
   void aPolicyIsNeitherExemptFromACommandNorResumedByOne() {
     Map<Parameter, Object> paused = Map.of(Parameter.PAUSE_SCALE_UP, true);
 

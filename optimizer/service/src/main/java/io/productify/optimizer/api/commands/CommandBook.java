@@ -57,18 +57,27 @@ public final class CommandBook {
     return inForce;
   }
 
+  /** Adds the task group to the scope of an application that this instance has served. */
+  Scope placed(Scope scope) {
+    return scope
+        .app()
+        .flatMap(app -> served.state(scope.group().orElseThrow(), app))
+        .map(state -> Scope.of(state.newest().target()))
+        .orElse(scope);
+  }
+
   boolean isStored() {
     return database.isPresent();
   }
 
   /** Returns the newest row of each application that any instance has served. */
   List<DecisionSummary> applications() {
-    Map<Scope, DecisionSummary> newest = new LinkedHashMap<>();
+    Map<String, DecisionSummary> newest = new LinkedHashMap<>();
     database.ifPresent(stored ->
-        stored.log().newestOfEach().forEach(row -> newest.put(Scope.of(row.target()), row)));
+        stored.log().newestOfEach().forEach(row -> newest.put(Scope.of(row.target()).text(), row)));
     served.states().stream()
         .map(ServingState::newest)
-        .forEach(row -> newest.put(Scope.of(row.target()), row));
+        .forEach(row -> newest.put(Scope.of(row.target()).text(), row));
     return List.copyOf(newest.values());
   }
 

@@ -73,7 +73,7 @@ public final class CommandsResource {
     Optional<String> group = given.text("group").or(() -> given.text("app").map(any -> ""));
     return response(
         null,
-        new Scope(group.map(ApplicationName::groupOf), given.text("app")),
+        book.placed(new Scope(group.map(ApplicationName::groupOf), given.text("app"))),
         RequestGuard.isReadOnly(routing));
   }
 
@@ -147,25 +147,27 @@ public final class CommandsResource {
               .formatted(
                   Excerpt.of(group.get()),
                   ApplicationName.listed(
-                      targets.stream().map(one -> one.group().isEmpty() ? "-" : one.group()))));
+                      targets.stream()
+                          .map(one -> one.replicas().group())
+                          .map(name -> name.isEmpty() ? "-" : name))));
     }
     return scope;
   }
 
   /** The command for an application can be ended after that has left the log, or was forgotten. */
   private List<ScalingTarget> candidates(List<DecisionSummary> known) {
-    Map<Scope, ScalingTarget> targets = new LinkedHashMap<>();
+    Map<String, ScalingTarget> targets = new LinkedHashMap<>();
     book.inForce().all().stream()
         .filter(one -> one.kind() != Kind.FORGET && one.scope().app().isPresent())
         .map(Command::scope)
         .forEach(scope ->
             targets.put(
-                scope,
+                scope.text(),
                 new ScalingTarget(scope.group().orElseThrow(), scope.app().orElseThrow(), "")));
     known.stream()
         .filter(row -> !row.target().app().isEmpty())
-        .filter(row -> !isForgotten(row) || targets.containsKey(Scope.of(row.target())))
-        .forEach(row -> targets.put(Scope.of(row.target()), row.target()));
+        .filter(row -> !isForgotten(row) || targets.containsKey(Scope.of(row.target()).text()))
+        .forEach(row -> targets.put(Scope.of(row.target()).text(), row.target()));
     return List.copyOf(targets.values());
   }
 

@@ -1,14 +1,14 @@
-package io.productify.optimizer.pipeline;
+package io.productify.optimizer.plan.reason;
 
 import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.plan.request.PlanRequest;
 import java.util.Optional;
 
 /** Says what becomes of an order, as far as the caller has told. */
-record OrderRemarks(PlanRequest request, int count) {
+public record OrderRemarks(PlanRequest request, int count) {
 
   /** Returns why the count will not take effect; empty if it is expected to. */
-  Optional<String> refusal() {
+  public Optional<String> refusal() {
     PlanRequest.Reported reported = request.reported();
     int running = request.counts().current();
     boolean refused = reported.orderRefused() && count > running;
@@ -32,7 +32,7 @@ record OrderRemarks(PlanRequest request, int count) {
   }
 
   /** Returns the last parts of a reason. */
-  String text() {
+  public String text() {
     int pending = request.counts().pending();
     String fate = request.reported().orderRefused() ? "requested and not running" : "starting";
     return (pending == 0 ? "" : "; %d %s %s".formatted(pending, pending == 1 ? "is" : "are", fate))
