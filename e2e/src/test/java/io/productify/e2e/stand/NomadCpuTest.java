@@ -86,13 +86,13 @@ class NomadCpuTest {
     return LOW + (HIGH - LOW) * Math.max(0, Math.min(1, risen));
   }
 
-  private static int coreMhz(NomadStand stand) {
+  static int coreMhz(NomadStand stand) {
     String node = stand.nomad().get("/v1/nodes").path(0).path("ID").asText();
     JsonNode facts = stand.nomad().get("/v1/node/" + node).path("Attributes");
     return facts.path("cpu.totalcompute").asInt() / facts.path("cpu.numcores").asInt();
   }
 
-  private static JsonNode cpu(NomadStand stand) {
+  static JsonNode cpu(NomadStand stand) {
     List<JsonNode> rows = stand.applications();
     return rows.isEmpty()
         ? stand.askOptimizer("/applications").path("cpu")

@@ -35,15 +35,21 @@ class NomadWeekTest {
   /** It refuses requests once the work of two seconds waits. */
   private static final Replica REPLICA = new Replica(20, STEP, Duration.ofSeconds(2), 100);
 
+  /** Plans keep room for a rise for ten minutes after the last one. */
+  private static final Duration AFTER_A_PEAK = Duration.ofMinutes(10).plus(Await.LIMIT);
+
   private static final String SHOP = "traefik:shop@nomad";
   private static final String WIKI = "traefik:wiki@nomad";
-  private static final int USUAL = 16;
-  private static final int PEAK = 40;
+  private static final int USUAL = 14;
+  private static final int PEAK = 2 * USUAL;
+
+  /** A replica is full at 9.5 requests/s, with the time that the proxy takes. */
+  private static final int LIMIT = 9;
 
   @AutoClose private final Scene scene = new Scene(Parts.fromSystemProperties(), "nomad-week");
   private final NomadStand stand = new NomadStand(scene, STEP, Map.of());
 
-  private JobFile shopFile = job("shop", 3, POLICIES.promise(SHOP));
+  private JobFile shopFile = job("shop", 3, shopCheck(""));
   private final Job shop = stand.run(shopFile);
   private final Visitors visitors = visitorsOf(shop, USUAL);
 
@@ -69,7 +75,7 @@ class NomadWeekTest {
     Job wiki = stand.run(job("wiki", 1, POLICIES.twoLines(WIKI).replace("_level", "_levl")));
     Visitors authors = visitorsOf(wiki, 1);
     editThePolicy();
-    riseTo(PEAK);
+    riseToThePeak();
     deploy();
     correctTheTypo();
     freeze();
@@ -86,6 +92,10 @@ class NomadWeekTest {
         .satisfiesExactlyInAnyOrder(
             typo -> assertThat(typo).contains("ProductifyPolicyRefused", "wiki", "service_levl"),
             stop -> assertThat(stop).contains("ProductifyOptimizerDown", "\"optimizer\""));
+  }
+
+  private static String shopCheck(String more) {
+    return POLICIES.twoLines(SHOP, "requests_per_second_per_replica = " + LIMIT, more);
   }
 
   private static JobFile job(String name, int count, String check) {
@@ -119,8 +129,7 @@ class NomadWeekTest {
     Await.until("two measured minutes", () -> isMeasured(SHOP) && budgetSeconds(page()) > 120);
     Await.until("no deployment", () -> !shop.isDeploying());
     JsonNode before = page();
-    shopFile =
-        job("shop", 3, POLICIES.promise(SHOP, "job = \"shop\"", "group = \"web\"", "max = 10"));
+    shopFile = job("shop", 3, shopCheck("job = \"shop\"\ngroup = \"web\"\nmax = 10"));
     update();
     Await.until("the new policy", () -> page().at("/request/max_replicas").asInt() == 10);
     assertKept(before);
@@ -130,9 +139,9 @@ class NomadWeekTest {
     stand.run(shopFile, shopFile.text(scene.parts().standService()), "-preserve-counts");
   }
 
-  /** The load grows by 2 requests/s every ten seconds. */
-  private void riseTo(int rate) {
-    for (int next = USUAL + 2; next <= rate; next += 2) {
+  /** The load doubles in about two and a half minutes. */
+  private void riseToThePeak() {
+    for (int next = USUAL + 1; next <= PEAK; next++) {
       visitors.rate(next);
       visitors.awaitAnswers(Instant.now());
     }
@@ -161,20 +170,21 @@ class NomadWeekTest {
     visitors.rate(USUAL);
     Await.until(
         "a scale-down that is held back",
+        AFTER_A_PEAK,
         () -> reason().matches(".*the load needs [1-3]\\b.*Scale-down is paused.*"));
     assertThat(shop.count()).isGreaterThanOrEqualTo(frozen);
     assertThat(stand.askOptimizer("/decisions?app=shop").toString()).contains("change freeze");
 
     stand.optimizer().order("resume", "shop");
-    Await.until("the scale-down", () -> shop.count() * JobFile.CAPACITY < PEAK);
+    Await.until("the scale-down", AFTER_A_PEAK, () -> shop.count() * LIMIT < PEAK);
   }
 
   private void stopTheOptimizerDuringARise() {
     JsonNode before = page();
     stand.optimizer().process().stop();
-    riseTo(PEAK);
+    riseToThePeak();
     Await.until("its alert", () -> firedAlerts().toString().contains("ProductifyOptimizerDown"));
-    assertThat(shop.count() * JobFile.CAPACITY).isGreaterThan(PEAK);
+    assertThat(shop.count() * LIMIT).isGreaterThan(PEAK);
 
     stand.optimizer().restart();
     Await.until("the next plan", () -> isMeasured(SHOP));

@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * How the count follows the load while there is no plan.
  *
- * @param query gives the load in requests per second
+ * @param query gives the load
  * @param perReplica the load that one replica is given, above 0
  * @param spare replicas on top of those for the load
  * @param max the highest count

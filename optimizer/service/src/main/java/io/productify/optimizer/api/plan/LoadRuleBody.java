@@ -2,6 +2,8 @@ package io.productify.optimizer.api.plan;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.productify.control.Limits;
+import io.productify.optimizer.learn.capacity.Capacity;
+import io.productify.optimizer.learn.cpu.CpuFigures;
 import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.ExpectedLoad;
@@ -14,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a caller can follow a rising load while it gets no plan.
  *
- * @param query gives the load in requests per second; missing if it must not be followed
+ * @param query gives the load: requests or items per second, or cores; missing if it must not be
+ *     followed
  * @param requestsPerSecondPerReplica the load to give a replica
  * @param spareReplicas on top of those for the load
  * @param fromEpochSecond the end of a pause of scale-ups; 0 without one
@@ -40,8 +43,7 @@ public record LoadRuleBody(
     }
     return decision
         .load()
-        .filter(_ ->
-            decision.floors().isPresent() && decision.queue().isEmpty() && decision.cpu().isEmpty())
+        .filter(_ -> decision.floors().isPresent() && !guessesAWorker(decision))
         .flatMap(load ->
             source
                 .loadQuery(decision.request().target())
@@ -49,18 +51,32 @@ public record LoadRuleBody(
         .orElse(NONE);
   }
 
+  /** Until workers have been busy, their capacity may be far too low. */
+  private static boolean guessesAWorker(Decision decision) {
+    return decision
+        .queue()
+        .filter(queue -> queue.basis() == Capacity.Basis.LOWER_BOUND)
+        .isPresent();
+  }
+
   /**
    * The present load needs no more than the plan has, or each restart would raise a whole fleet.
    */
   private static Optional<LoadRuleBody> of(Decision decision, ExpectedLoad load, String query) {
     PlanProblem problem = decision.problem().orElseThrow();
-    double capacity = problem.replica().requestsPerSecond();
+    // The query of CPU includes the idle use, as the ceiling does.
+    double capacity =
+        decision
+            .cpu()
+            .map(cpu -> cpu.ceiling().cores())
+            .orElse(problem.replica().requestsPerSecond());
     if (!(capacity > 0) || Double.isInfinite(capacity)) {
       return Optional.empty();
     }
     int count = Math.max(1, decision.desired()[0]);
     int spare = Math.min(count - 1, decision.parameters().spareReplicas().within(count));
-    double present = load.collected().load().latest() / (count - spare);
+    double latest = decision.cpu().map(CpuFigures::used).orElse(load.collected().load().latest());
+    double present = latest / (count - spare);
     Instant now = decision.stamp().now();
     Instant pauseEnd = decision.parameters().pause().upUntil();
     return Optional.of(
@@ -84,6 +100,7 @@ public record LoadRuleBody(
     int harmless =
         load.lesson().next().safety().contention().most(decision.stamp().now().getEpochSecond());
     int allowed = Math.min(Limits.MAX_COUNT, decision.request().counts().limits().ceiling());
-    return (int) Math.min(affordable, Math.min(allowed, harmless));
+    int useful = load.lesson().need().mostUseful();
+    return (int) Math.min(Math.min(affordable, useful), Math.min(allowed, harmless));
   }
 }

@@ -63,6 +63,17 @@ public record CpuQueries(CpuSeries series, CounterRates rates) implements LoadQu
     return grouping().sum(ofEachContainer(series.meanUse(span)));
   }
 
+  /** It leaves out new replicas, because the CPU of their start would order more of them. */
+  @Override
+  public String settledRate(int span) {
+    return grouping()
+        .sum(
+            ofEachContainer(
+                series.usage(each ->
+                    "%s and %s offset %ds"
+                        .formatted(series.meanOf(each, span), each, ReplicaSeries.WARM_SECONDS))));
+  }
+
   /** Returns the query of the time between two samples, in steps that its jitter does not cross. */
   Optional<String> scrapeInterval() {
     return series

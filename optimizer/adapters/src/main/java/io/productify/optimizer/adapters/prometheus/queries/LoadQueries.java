@@ -57,6 +57,11 @@ public sealed interface LoadQueries
    */
   String requestRate(int span);
 
+  /** Returns the part of that load which more replicas do not raise by themselves. */
+  default String settledRate(int span) {
+    return requestRate(span);
+  }
+
   /** Returns the queries that know the conventions of its source; empty without one. */
   default Optional<SourceQueries> ofSource() {
     return Optional.empty();

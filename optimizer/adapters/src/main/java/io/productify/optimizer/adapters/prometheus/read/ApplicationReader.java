@@ -108,7 +108,7 @@ public final class ApplicationReader {
     return Optional.ofNullable(loads.get(target))
         .map(load ->
             "sum(%s)"
-                .formatted(load.queries(client.dialect()).requestRate(load.spans().seconds())));
+                .formatted(load.queries(client.dialect()).settledRate(load.spans().seconds())));
   }
 
   /** Returns the load of an application as it was found last. */
