@@ -11,6 +11,7 @@ import io.productify.optimizer.adapters.json.DecisionsResponse;
 import io.productify.optimizer.api.commands.CommandRequest;
 import io.productify.optimizer.api.console.ApplicationBody;
 import io.productify.optimizer.api.console.ApplicationsResponse;
+import io.productify.optimizer.api.console.HistoryBody;
 import io.productify.optimizer.api.console.WeekBody;
 import io.productify.optimizer.api.decisions.OutcomeResource;
 import io.productify.optimizer.api.loads.LoadMatchResource;
@@ -83,6 +84,7 @@ public final class ApiDocument implements OASFilter {
           ApplicationsResponse.class,
           ApplicationBody.class,
           WeekBody.class,
+          HistoryBody.class,
           DecisionsResponse.class,
           CommandsResponse.class);
 
