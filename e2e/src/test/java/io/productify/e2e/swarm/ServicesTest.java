@@ -106,6 +106,28 @@ class ServicesTest {
   }
 
   @Test
+  void theRoomForADeployOutlastsTheUpdateOfAnIdleService() {
+    swarm.create(
+        "released",
+        "--replicas 2 --update-monitor 1s "
+            + LOADED
+            + "+policy=quick +min_replicas=2 +max_replicas=5");
+    daemon.settle("released", 2);
+
+    daemon.run(0, "prepare-deploy released --hold=1h");
+    List<String> old = tasks("released");
+    assertThat(old).hasSize(3);
+    update("--force released");
+    Await.until(
+        "three new replicas",
+        () -> tasks("released").stream().filter(task -> !old.contains(task)).count() == 3);
+    daemon.awaitWhy("released", "prepare-deploy keeps 3 replicas");
+
+    update("--label-rm swarmctl.deploy_room released");
+    swarm.awaitRunning("released", 2);
+  }
+
+  @Test
   void onlyAServiceWithTheLabelIsScaledAndTheDoctorSaysWhy() {
     swarm.create("ignored", "+min_replicas=2 --container-label swarmctl.enable=true");
     swarm.create(
