@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 @Tag("real-chromium")
 class CommandsConsoleTest {
   private static final String READER = "a-token-that-reads";
-  private static final String COMMENT = "Ada: <b>freeze</b>";
+  private static final String COMMENT = "<b>freeze</b>";
 
   private final ObjectNode shop = ConsoleStage.request("web", "shop", 40).put("max_replicas", 50);
 

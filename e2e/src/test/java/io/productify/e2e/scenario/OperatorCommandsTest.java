@@ -51,12 +51,8 @@ class OperatorCommandsTest {
 
       assertThat(
               optimizer.order(
-                  "pause",
-                  "shop",
-                  "--direction=down",
-                  "--until=1h",
-                  "--comment=Ada: freeze; ticket 7"))
-          .startsWith("Paused scale-down of web/shop@nomad until 2026-01-14 08:30 UTC: Ada");
+                  "pause", "shop", "--direction=down", "--until=1h", "--comment=freeze; ticket 7"))
+          .startsWith("Paused scale-down of web/shop@nomad until 2026-01-14 08:30 UTC: freeze");
       optimizer.kill();
       optimizer.restart();
       clock.advance(STEP);
@@ -64,7 +60,7 @@ class OperatorCommandsTest {
 
       assertThat(paused.at("/desired/0").asInt()).isEqualTo(40);
       assertThat(optimizer.order("decisions", "--app=shop"))
-          .contains("08:30 UTC: Ada: freeze; ticket 7");
+          .contains("08:30 UTC: freeze; ticket 7");
       optimizer.process().stop();
       ChildProcess replay =
           scene.start(

@@ -132,7 +132,8 @@ record ReportWords(FleetReport report) {
               "Up to %s more".formatted(whole(Math.ceil(totals.extra().replicaHoursPerWeek()))),
               "replica-hours a week would be run by %s%s."
                   .formatted(
-                      services(totals.extra().services()), money(totals.extra().moneyPerMonth()))));
+                      services(totals.extra().services()),
+                      money(-totals.extra().moneyPerMonth()))));
     }
     counted.accept(
         report.count(Verdict.NOT_TO_SCALE), "should not be scaled. No saving is counted there.");
@@ -145,10 +146,15 @@ record ReportWords(FleetReport report) {
     return lines;
   }
 
+  /** Words a saving, or a cost if it is negative. It is rounded as in the table. */
+  static String unsigned(double saving) {
+    return down(saving).replace("-", "");
+  }
+
   private String money(double amount) {
     return currency()
         .filter(any -> Double.isFinite(amount))
-        .map(name -> " (%s %s a month)".formatted(down(Math.abs(amount)), name))
+        .map(name -> " (%s %s a month)".formatted(unsigned(amount), name))
         .orElse("");
   }
 

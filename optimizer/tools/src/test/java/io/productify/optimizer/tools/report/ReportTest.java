@@ -48,6 +48,12 @@ class ReportTest {
     assertThat(outcome.err()).contains(message);
   }
 
+  @ParameterizedTest
+  @CsvSource({"37.6, 37", "-37.2, 38"})
+  void aSentenceRoundsASavingDownAndACostUp(double saving, String text) {
+    assertThat(ReportWords.unsigned(saving)).isEqualTo(text);
+  }
+
   @Test
   void aFolderThatCannotBeWrittenIsRefusedBeforeAnyWork() throws IOException {
     out = Files.createFile(out.resolve("file"));
