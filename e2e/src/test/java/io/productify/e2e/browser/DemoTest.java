@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class DemoTest {
   @Tag("real-chromium")
   void playsTheDayAsTheQuickStartShowsItAndTheConsoleAgrees() throws IOException {
     ChildProcess demo = demo("--stay", "--outage");
-    demo.awaitLine(0, "^fixed count");
+    awaitTheDay(demo, "^fixed count");
 
     List<String> lines = demo.log().lines();
     assertThat(lines.get(0))
@@ -81,7 +82,7 @@ class DemoTest {
   @Tag("real-chromium")
   void playsADayOfModelServersWhoseConsolePlotsTheFirstTokens() throws IOException {
     ChildProcess demo = demo("--llm", "--stay");
-    demo.awaitLine(0, "^KEDA .* GPU-hours");
+    awaitTheDay(demo, "^KEDA .* GPU-hours");
     List<String> lines = demo.log().lines();
     assertThat(Files.readString(parts.home().resolve("docs/how-to/model-servers.md")))
         .contains(lines.subList(lines.size() - 2, lines.size()));
@@ -201,6 +202,16 @@ class DemoTest {
   private ChildProcess demo(String... arguments) {
     List<String> command = new ArrayList<>(List.of(parts.optimizer().toString(), "demo"));
     command.addAll(List.of(arguments));
-    return scene.start("demo", command, Map.of("TZ", "UTC"));
+    // A demo calculates for long, so it needs the optimizing compiler that other tests switch off.
+    return scene.start("demo", command, Map.of("TZ", "UTC", "OPTIMIZER_JAVA_OPTS", "-Xms128m"));
+  }
+
+  /** Each line has its own time limit, so that a slow machine may take long for the whole day. */
+  private static void awaitTheDay(ChildProcess demo, String lastLine) {
+    Pattern last = Pattern.compile(lastLine);
+    int line = 0;
+    while (!last.matcher(demo.awaitLine(line, "")).find()) {
+      line++;
+    }
   }
 }
