@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * How the count follows the load while there is no plan.
+ * The rule by which the count follows the load while there is no plan.
  *
  * @param query gives the load
  * @param perReplica the load that one replica is given, above 0

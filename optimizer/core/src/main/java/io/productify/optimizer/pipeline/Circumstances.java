@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What went on at the time of a decision, for the chart of the console.
+ * The failed requests and the events at a decision, for the chart of the console.
  *
  * @param failedShare share of the requests since the decision before that have spent error budget,
  *     0 to 1; {@code NaN} if none were counted

@@ -11,7 +11,7 @@ package io.productify.optimizer.learn.trial;
 public record Trouble(
     Trial.Reading reading, Course course, Loss loss, int settlingSeconds, int patienceSeconds) {
 
-  /** How the trouble has gone on since the round began. */
+  /** The course of the trouble since the round began. */
   public enum Course {
     /** It has ended without the new replicas. */
     PASSED,

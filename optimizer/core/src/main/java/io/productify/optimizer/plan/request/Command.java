@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What an operator has told the optimizer.
+ * The command of an operator.
  *
  * @param direction of a pause or a resume; the other kinds have both
  * @param until the end of a pause or of observe mode; {@link Instant#MAX} if it has none

@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a caller can follow a rising load while it gets no plan.
+ * The rule by which a caller follows a rising load while it gets no plan.
  *
  * @param query gives the load: requests or items per second, or cores; missing if it must not be
  *     followed
