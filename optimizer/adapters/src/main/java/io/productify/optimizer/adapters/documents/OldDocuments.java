@@ -2,6 +2,8 @@ package io.productify.optimizer.adapters.documents;
 
 import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.resource.HiddenPool;
+import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.learn.trial.Cap;
 import io.productify.optimizer.load.Slowness;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +43,7 @@ public final class OldDocuments {
           .apply(OldDocuments::loweredRate)
           .apply(OldDocuments::roomBelowTheKnee);
     }
-    return document.apply(OldDocuments::hiddenPool).text;
+    return document.apply(OldDocuments::hiddenPool).apply(OldDocuments::cores).text;
   }
 
   private OldDocuments apply(BiConsumer<Checkpoint, Checkpoint> step) {
@@ -151,6 +153,15 @@ public final class OldDocuments {
             added.all(
                 name + ".offered",
                 new double[] {sample(saved, name)[3] * sample(saved, name)[4], 0}));
+  }
+
+  /** Release 0.5.0 had its own names for the served cores and for their cap. */
+  private static void cores(Checkpoint saved, Checkpoint added) {
+    if (saved.has("cpu.ceiling_cores")) {
+      added.number("cpu.highest_rate", saved.number("cpu.ceiling_cores", 0));
+      Cap.lasting(Resource.HIGHEST_UTILIZATION * saved.number("cpu.saturation.full_cores", 0))
+          .exchange(added.part("cpu.cap"));
+    }
   }
 
   /** Returns the observed rate at the saved response time; 0 if there is none. */

@@ -53,6 +53,8 @@ class OldDocumentsTest {
           replica.version 2;pool.seconds 1000;pool.peaks 16 16000 | replica.highest_rate | 12.8
           replica.version 2;pool.seconds 0.25;pool.peaks 16 4;pool.bounded 1 | replica.failed.rate | 16
           replica.version 2;pool.seconds 0.25;pool.peaks 16 4;replica.baseline.at 999000 | replica.highest_rate | 90
+          cpu.ceiling_cores 1.5;cpu.saturation.full_cores 0 | cpu.highest_rate | 1.5
+          cpu.ceiling_cores 0;cpu.saturation.full_cores 0.6 | cpu.cap.rate | 0.54
           """)
   void aValueOfAnEarlierReleaseIsKept(String lines, String name, double value) {
     assertThat(opened(SERVICE + lines.replace(';', '\n')).number(name, Double.NaN))

@@ -34,8 +34,20 @@ public record AllowedLoad(
   /** A stated limit is taken to be at most this multiple of the true one. */
   private static final double WORST_ERROR = 3;
 
+  /** What the policy and the measured resources say, beside the {@link TrackRecord}. */
+  public record Given(double stated, double assumed, double ceiling) {}
+
   public double rate() {
-    return Math.min(ceiling, isStated() ? stated : Math.max(served, assumed));
+    return Math.min(ceiling, unbounded());
+  }
+
+  /** Tells whether the ceiling decides, by more than a rounding error. */
+  public boolean isLowered() {
+    return (float) unbounded() > (float) ceiling;
+  }
+
+  private double unbounded() {
+    return isStated() ? stated : Math.max(served, assumed);
   }
 
   boolean isStated() {

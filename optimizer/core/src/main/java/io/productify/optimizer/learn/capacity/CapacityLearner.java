@@ -146,7 +146,7 @@ public final class CapacityLearner {
   /** Returns a number that changes whenever the state is worth saving again. */
   public int revision() {
     return Objects.hash(
-        Math.round(Math.log1p(model.provenRate().load().rate()) / Math.log(ProvenRate.SAME_RATE)),
+        Math.round(Math.log1p(model.track().served()) / Math.log(ProvenRate.SAME_RATE)),
         model.limit(),
         model.cap(),
         shortage.trial().newestEpochSecond(),
@@ -731,7 +731,7 @@ public final class CapacityLearner {
 
   /** Returns the rate that a replica is known to serve well, at the usual work of a request. */
   public double usualRate(Objective objective) {
-    return Math.min(objective.ceiling(), model.provenRate().load().rate());
+    return Math.min(objective.ceiling(), model.track().served());
   }
 
   /** Tells whether a probe would gain nothing by taking the margin after losses. */

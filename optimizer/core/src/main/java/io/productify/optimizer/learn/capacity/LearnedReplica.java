@@ -21,21 +21,11 @@ import java.time.Duration;
  * @param measured the work of a request by its resources; not saved
  */
 record LearnedReplica(
-    Baseline baseline,
-    ProvenRate provenRate,
-    ReplicaLoad stated,
-    Failures failures,
-    Sample lastServed,
-    Work measured) {
+    Baseline baseline, TrackRecord track, ReplicaLoad stated, Sample lastServed, Work measured) {
 
   static final LearnedReplica NONE =
       new LearnedReplica(
-          Baseline.NONE,
-          ProvenRate.NONE,
-          ReplicaLoad.NONE,
-          Failures.NONE,
-          Sample.NONE,
-          Work.UNKNOWN);
+          Baseline.NONE, TrackRecord.NONE, ReplicaLoad.NONE, Sample.NONE, Work.UNKNOWN);
 
   /** From this stretch on, requests clearly wait. */
   static final double CLEAR_WAITING = 1.2;
@@ -68,11 +58,7 @@ record LearnedReplica(
             rate * Math.min(seconds, median));
     return with(baseline.with(past.hours()).withSeconds(seconds))
         .with(
-            new ProvenRate(
-                new ReplicaLoad(rate, Work.UNKNOWN.withResponseSeconds(inProgress)),
-                stretch(),
-                now(),
-                false),
+            track.recalling(rate, Work.UNKNOWN.withResponseSeconds(inProgress), now()),
             ReplicaLoad.NONE);
   }
 
@@ -82,28 +68,28 @@ record LearnedReplica(
   }
 
   LearnedReplica with(Baseline other) {
-    return new LearnedReplica(other, provenRate, stated, failures, lastServed, measured);
+    return new LearnedReplica(other, track, stated, lastServed, measured);
   }
 
   LearnedReplica with(ProvenRate other) {
-    return with(other, stated);
+    return with(new TrackRecord(other, failures()), stated);
   }
 
-  private LearnedReplica with(ProvenRate proven, ReplicaLoad limit) {
-    return new LearnedReplica(baseline, proven, limit, failures, lastServed, measured);
+  private LearnedReplica with(TrackRecord other, ReplicaLoad limit) {
+    return new LearnedReplica(baseline, other, limit, lastServed, measured);
   }
 
   LearnedReplica with(Failures other) {
-    return new LearnedReplica(baseline, provenRate, stated, other, lastServed, measured);
+    return with(new TrackRecord(provenRate(), other), stated);
   }
 
   LearnedReplica afterServing(Sample window) {
-    return new LearnedReplica(baseline, provenRate, stated, failures, window, measured);
+    return new LearnedReplica(baseline, track, stated, window, measured);
   }
 
   /** Another setting may be tried, whatever the last one has led to. */
   LearnedReplica afterANewSetting() {
-    return with(provenRate, ReplicaLoad.NONE).with(failures.with(Limit.NONE));
+    return with(track, ReplicaLoad.NONE).with(failures().with(Limit.NONE));
   }
 
   /**
@@ -113,13 +99,13 @@ record LearnedReplica(
   LearnedReplica measured(Baseline next) {
     boolean faster = Limit.SAME_SPEED * next.seconds() < seconds();
     return with(next)
-        .with(provenRate.withStretch(faster ? 1 : stretch()))
-        .with(faster ? failures.with(Suspicion.NONE, Cap.NONE) : failures);
+        .with(provenRate().withStretch(faster ? 1 : stretch()))
+        .with(faster ? failures().with(Suspicion.NONE, Cap.NONE) : failures());
   }
 
   /** Sets a cap after a first failure, which may be a coincidence. */
   LearnedReplica suspecting(Suspicion found, Cap cap) {
-    return with(failures.with(found, cap));
+    return with(failures().with(found, cap));
   }
 
   /**
@@ -128,17 +114,17 @@ record LearnedReplica(
    * none.
    */
   boolean isConfirmedBy(double rate, Suspicion.Symptom second) {
-    Suspicion.Symptom first = failures.suspicion().symptom();
+    Suspicion.Symptom first = failures().suspicion().symptom();
     boolean quiet =
         isQuiet(second.waits()) && baseline.hours().hours().size() >= Duration.ofDays(1).toHours();
     boolean noise = first.isMild() && second.isMild() && rate <= proven() && !quiet;
-    return failures.isRepeatedAt(rate)
+    return failures().isRepeatedAt(rate)
         && (second == Suspicion.Symptom.SEVERE || (second.waits() == first.waits() && !noise));
   }
 
   /** Keeps plans at a safe rate below one that has failed. */
   LearnedReplica limited(double rate, double safe, boolean severe) {
-    boolean untried = rate > provenRate.load().rate();
+    boolean untried = rate > track.served();
     double usual =
         baseline.usualSeconds() > 0 ? Math.min(seconds(), baseline.usualSeconds()) : seconds();
     // Only a higher rate than ever was served is too much at the usual response time too.
@@ -147,7 +133,7 @@ record LearnedReplica(
     double share = (untried ? 1 : Math.min(1, safe / proven())) * limit().share();
     return lowered(safe)
         .with(
-            failures
+            failures()
                 .with(Suspicion.NONE, Cap.NONE)
                 .with(new Limit(rate, request, severe, share, now())));
   }
@@ -155,7 +141,7 @@ record LearnedReplica(
   /** Takes a limit that may have ended. Its end restores what replicas had served before it. */
   LearnedReplica withLimit(Limit next) {
     double factor = next.isKnown() ? 1 : 1 / limit().share();
-    return with(provenRate.with(provenRate.load().times(factor))).with(failures.with(next));
+    return with(provenRate().with(provenRate().load().times(factor))).with(failures().with(next));
   }
 
   /** Ends a limit whose trouble has come again far below it. */
@@ -167,20 +153,20 @@ record LearnedReplica(
 
   /** Adds a rate that was served well. */
   LearnedReplica proving(double rate) {
-    return proving(rate, provenRate.byATest());
+    return proving(rate, provenRate().byATest());
   }
 
   LearnedReplica proving(double rate, boolean inATest) {
-    return rate > proven() ? with(provenRate.proving(rate, work(), now(), inATest)) : this;
+    return rate > proven() ? with(provenRate().proving(rate, work(), now(), inATest)) : this;
   }
 
   LearnedReplica lowered(double rate) {
-    return with(provenRate.lowered(Math.min(1, rate / proven()), now()));
+    return with(provenRate().lowered(Math.min(1, rate / proven()), now()));
   }
 
   /** Tells whether a resource is measured, and no other limit is suspected. */
   boolean trustsUtilization(Conditions conditions) {
-    return conditions.measured().limiting().isPresent() && !failures.suggestAHiddenLimit();
+    return conditions.measured().limiting().isPresent() && !failures().suggestAHiddenLimit();
   }
 
   AllowedLoad allowed(Conditions conditions) {
@@ -190,16 +176,15 @@ record LearnedReplica(
             ? Math.min(
                 AllowedLoad.NEARLY_IDLE / seconds(), resources.idleRate(AllowedLoad.NEARLY_IDLE))
             : 0;
-    AllowedLoad allowed =
-        new AllowedLoad(
-            proven(),
-            provenRate.byATest(),
+    return track.allowed(
+        new AllowedLoad.Given(
             Math.min(statedRate(conditions), resources.statedCapacity()),
             conditions.approach() == Approach.CONFIGURED
                 ? Double.POSITIVE_INFINITY
                 : Math.max(resources.earlierCapacity(), idle),
-            Math.min(resources.highestCapacity(), cap().lifted(now())));
-    return limit().isKnown() ? allowed.afterAFailure() : allowed;
+            resources.highestCapacity()),
+        sureWork(),
+        now());
   }
 
   /** Returns the rate of the policy at the present work of a request; infinite without one. */
@@ -245,7 +230,7 @@ record LearnedReplica(
 
   private boolean isNearAResource(Conditions conditions) {
     return conditions.measured().limiting().isPresent()
-        && conditions.measured().targetRate() < FARTHEST_TARGET * provenRate.load().rate();
+        && conditions.measured().targetRate() < FARTHEST_TARGET * track.served();
   }
 
   /** Tells whether a measured resource is likely the limit, because it is near the proven rate. */
@@ -261,10 +246,10 @@ record LearnedReplica(
     if (!hasBegun()) {
       return this;
     }
-    Work near = conditions.measured().workBelow(FARTHEST_TARGET * provenRate.load().rate());
+    Work near = conditions.measured().workBelow(FARTHEST_TARGET * track.served());
     Work request = near.withResponseSeconds(seconds());
     double typed = conditions.objective().ceiling();
-    ReplicaLoad proven = provenRate.load();
+    ReplicaLoad proven = provenRate().load();
     ReplicaLoad limit =
         Double.isInfinite(typed)
             ? ReplicaLoad.NONE
@@ -277,12 +262,13 @@ record LearnedReplica(
             baseline.noise().factor(2) * Math.max(seconds(), baseline.usualSeconds()));
     return new LearnedReplica(
             baseline,
-            provenRate.with(
-                proven.withSeconds(Math.max(kept, proven.seconds())).completedBy(request)),
+            track,
             limit.withSeconds(Math.max(kept, limit.seconds())).completedBy(request),
-            failures,
             lastServed,
             near)
+        .with(
+            provenRate()
+                .with(proven.withSeconds(Math.max(kept, proven.seconds())).completedBy(request)))
         .withLimit(limit().at(slowest));
   }
 
@@ -307,7 +293,7 @@ record LearnedReplica(
         && allowed.rate() <= proven()
         && window.rate() <= trusted()
         && !hasSeenTheKnee()
-        && !failures.suspicion().isOpen();
+        && !failures().suspicion().isOpen();
   }
 
   long now() {
@@ -320,7 +306,7 @@ record LearnedReplica(
   }
 
   double proven() {
-    return provenRate.load().rateAt(sureWork());
+    return provenRate().load().rateAt(sureWork());
   }
 
   private Work work() {
@@ -346,7 +332,7 @@ record LearnedReplica(
   }
 
   boolean hasBegun() {
-    return proven() > 0 && provenRate.load().seconds() > 0;
+    return proven() > 0 && provenRate().load().seconds() > 0;
   }
 
   /** Until a window has been healthy, the proven rate is a guess. */
@@ -354,16 +340,24 @@ record LearnedReplica(
     return lastServed.requests() > 0;
   }
 
+  ProvenRate provenRate() {
+    return track.proven();
+  }
+
+  Failures failures() {
+    return track.failures();
+  }
+
   Limit limit() {
-    return failures.limit();
+    return failures().limit();
   }
 
   Cap cap() {
-    return failures.cap();
+    return failures().cap();
   }
 
   double stretch() {
-    return provenRate.stretch();
+    return provenRate().stretch();
   }
 
   Knee knee(Objective objective) {
@@ -404,7 +398,7 @@ record LearnedReplica(
   }
 
   Capacity.Evidence evidence() {
-    return new Capacity.Evidence(provenRate.sinceEpochSecond(), trusted(), seconds());
+    return new Capacity.Evidence(provenRate().sinceEpochSecond(), trusted(), seconds());
   }
 
   /** Returns the load of the last healthy window; 0 before the first. */
@@ -435,7 +429,7 @@ record LearnedReplica(
     double usual =
         Math.min(
             lastServed.responseSeconds(),
-            stretch() * Math.min(ofTheHour, provenRate.load().seconds()));
+            stretch() * Math.min(ofTheHour, provenRate().load().seconds()));
     return sample.load() > FREE_LOAD * lastServed.load()
         && FREE_LOAD * baseline.noise().factor(2) * sample.responseSeconds() < usual
         && Math.abs(sample.endEpochSecond() - lastServed.endEpochSecond())
@@ -445,9 +439,8 @@ record LearnedReplica(
   LearnedReplica exchange(Checkpoint state) {
     return new LearnedReplica(
         baseline.exchange(state),
-        provenRate.exchange(state),
+        track.exchange(state),
         stated.exchange(state.part("stated")),
-        failures.exchange(state),
         lastServed.exchange(state, "last_served"),
         measured);
   }

@@ -3,7 +3,9 @@ package io.productify.optimizer.learn.cpu;
 import io.productify.optimizer.forecast.LoadHistory;
 import io.productify.optimizer.forecast.LocalCalendar;
 import io.productify.optimizer.learn.capacity.AllowedLoad;
+import io.productify.optimizer.learn.capacity.TrackRecord;
 import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.learn.resource.Work;
 import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
@@ -46,16 +48,19 @@ public record Ceiling(double cores, Basis basis, double request, double limit) {
   /**
    * Returns the ceiling that applies.
    *
-   * @param learnedCores 0 until a day is known
+   * @param track has no served load until a day is known
    */
-  public static Ceiling of(Typed typed, double learnedCores, double request, double limit) {
-    double assumed = request * typed.target.orElse(learnedCores > 0 ? 0 : Resource.USUAL_TARGET);
+  public static Ceiling of(Typed typed, TrackRecord track, double request, double limit) {
+    double assumed = request * typed.target.orElse(track.served() > 0 ? 0 : Resource.USUAL_TARGET);
     double stated = request * typed.ceiling.orElse(Double.POSITIVE_INFINITY);
-    double cores =
-        new AllowedLoad(learnedCores, false, stated, assumed, Double.POSITIVE_INFINITY).rate();
-    return (float) cores > (float) (Resource.HIGHEST_UTILIZATION * limit)
-        ? new Ceiling(Resource.HIGHEST_UTILIZATION * limit, Basis.LIMIT, request, limit)
-        : new Ceiling(cores, basis(typed, learnedCores / request), request, limit);
+    // Its only cap is a lasting one, so the time does not matter.
+    AllowedLoad allowed =
+        track.allowed(
+            new AllowedLoad.Given(stated, assumed, Resource.HIGHEST_UTILIZATION * limit),
+            Work.UNKNOWN,
+            0);
+    Basis basis = allowed.isLowered() ? Basis.LIMIT : basis(typed, track.served() / request);
+    return new Ceiling(allowed.rate(), basis, request, limit);
   }
 
   private static Basis basis(Typed typed, double learnedShare) {

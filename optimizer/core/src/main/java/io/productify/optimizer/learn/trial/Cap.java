@@ -23,6 +23,11 @@ public record Cap(double rate, Backoff backoff) {
 
   private static final int LIFTING_SECONDS = 1200;
 
+  /** Returns a cap that no time lifts, because a measured resource shows whether it still holds. */
+  public static Cap lasting(double rate) {
+    return rate > 0 ? new Cap(rate, new Backoff(0, Long.MAX_VALUE)) : NONE;
+  }
+
   /** Returns the rate; infinite once it has ended. */
   public double at(long epochSecond) {
     return rate > 0 && backoff.holds(epochSecond) ? rate : Double.POSITIVE_INFINITY;

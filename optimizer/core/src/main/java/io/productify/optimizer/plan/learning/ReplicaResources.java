@@ -2,7 +2,6 @@ package io.productify.optimizer.plan.learning;
 
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.learn.capacity.CapacityLearner;
-import io.productify.optimizer.learn.cpu.CpuLimit;
 import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.cpu.ExpensiveHours;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
@@ -85,7 +84,7 @@ final class ReplicaResources {
   private final boolean isFlat;
   private final UtilizationGuard.Reading reading;
   private final UtilizationGuard guard;
-  private final CpuLimit cpuLimit;
+  private final LearnedCpu learnedCpu;
   private final LearnedDemands demands;
 
   ReplicaResources(Asked asked, Learned learned, ResourceReadings series, Requests requests) {
@@ -134,8 +133,8 @@ final class ReplicaResources {
     this.reading = reading(learned, inferredShare);
     this.guard =
         scaleUps.tested(requests.died ? before.afterADeath(scaleUps.allowance()) : before, reading);
-    this.cpuLimit =
-        learned.cpu().limit().after(cpu, before.againstSaturation().trial(), saturation().trial());
+    this.learnedCpu =
+        learned.cpu().after(cpu, before.againstSaturation().trial(), saturation().trial());
     this.demands =
         learned
             .demands()
@@ -164,9 +163,9 @@ final class ReplicaResources {
    * A proxy sees the queue of a full pool, so only that of the replicas' own counter hides a load.
    */
   private UtilizationGuard.Reading reading(Learned learned, Optional<Double> inferredShare) {
-    double limit = learned.cpu().limit().cores(cpu);
+    double limit = learned.cpu().fullCores(cpu);
     double ceiling =
-        limits(learned.demands(), learned.cpu().limit())
+        limits(learned.demands(), limit)
             .ofCpu()
             .map(each -> each.ceiling() * each.limit())
             .orElse(cpu.highestShare() * limit);
@@ -293,14 +292,14 @@ final class ReplicaResources {
   }
 
   private ResourceLimits limits() {
-    return limits(demands, cpuLimit);
+    return limits(demands, learnedCpu.fullCores(cpu));
   }
 
-  private ResourceLimits limits(LearnedDemands known, CpuLimit limit) {
+  private ResourceLimits limits(LearnedDemands known, double fullCores) {
     return new ResourceLimits(
         parameters,
         known,
-        new ResourceLimits.Cpu(cpu, request(), limit.cores(cpu)),
+        new ResourceLimits.Cpu(cpu, request(), fullCores),
         times().baselineSeconds(),
         requests.kind.seesWaiting());
   }
@@ -380,7 +379,7 @@ final class ReplicaResources {
     double coresEach =
         Math.min(
             usualRate * estimate.usualPerRequest(),
-            Resource.HIGHEST_UTILIZATION * cpuLimit.cores(cpu));
+            Resource.HIGHEST_UTILIZATION * learnedCpu.fullCores(cpu));
     return estimate.demand().isPresent() && coresEach > 0
         ? new ExpensiveHours(asked.past, series.cpuHistory())
             .replicas(context.now().getEpochSecond(), ahead, coresEach)
@@ -407,7 +406,7 @@ final class ReplicaResources {
 
   /** Returns a state with what was learned of the resources. */
   Learned addedTo(Learned learned) {
-    return learned.with(new LearnedCpu(0, 0, 0, cpuLimit)).with(demands);
+    return learned.with(learnedCpu).with(demands);
   }
 
   /** Tells whether the series of a resource are missing. */
@@ -434,7 +433,7 @@ final class ReplicaResources {
   }
 
   Optional<Incident> incident() {
-    return Incident.of(guard, reading, cpuLimit.cores(cpu), unit());
+    return Incident.of(guard, reading, learnedCpu.fullCores(cpu), unit());
   }
 
   private String unit() {

@@ -4,11 +4,11 @@ import io.productify.optimizer.forecast.MeasuredLoad;
 import io.productify.optimizer.learn.capacity.StartupTime;
 import io.productify.optimizer.learn.cpu.Ceiling;
 import io.productify.optimizer.learn.cpu.CpuFigures;
-import io.productify.optimizer.learn.cpu.CpuLimit;
 import io.productify.optimizer.learn.cpu.CpuWindow;
 import io.productify.optimizer.learn.cpu.IdleUse;
 import io.productify.optimizer.learn.cpu.LearnedCpu;
 import io.productify.optimizer.learn.resource.Resource;
+import io.productify.optimizer.learn.resource.Work;
 import io.productify.optimizer.load.Allocation;
 import io.productify.optimizer.load.DataQuality;
 import io.productify.optimizer.load.MetricNames;
@@ -31,8 +31,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * The CPU that the replicas use. No request is seen, so there are no probes: a replica serves the
- * work between its {@link IdleUse} and its {@link Ceiling}.
+ * The CPU that the replicas use. It shows no errors and no waiting, so nothing enters a baseline,
+ * and no step can be checked. A replica serves the work between its {@link IdleUse} and its {@link
+ * Ceiling}.
  */
 record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
 
@@ -98,30 +99,20 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
   private record Read(Fleet fleet, MeasuredLoad load, CpuWindow cpu, double request) {}
 
   private Lesson lesson(Read read) {
-    LearnedCpu known = learned.cpu();
+
     ScaleUps scaleUps = new ScaleUps(asked, read.fleet, learned.safety());
     boolean observed = asked.request().reported().observed();
-    // Plans keep replicas below the ceiling, so their history would lower it day by day.
-    double ran =
-        observed || known.ceilingCores() == 0
-            ? Ceiling.learned(
-                read.load.past().history(),
-                read.cpu,
-                known.firstCount(),
-                read.cpu.usable(read.request))
-            : 0;
-    double ceilingCores = ran > 0 ? ran : known.ceilingCores();
+    LearnedCpu recalled = recalled(read, observed);
     UtilizationGuard before = learned.safety().utilization();
-    UtilizationGuard.Reading reading =
-        measured(read, ceiling(read, ceilingCores, known.limit()), scaleUps);
+    UtilizationGuard.Reading reading = measured(read, ceiling(read, recalled), scaleUps);
     UtilizationGuard guard = scaleUps.tested(before, reading);
-    CpuLimit limit =
-        known
-            .limit()
-            .after(read.cpu, before.againstSaturation().trial(), guard.againstSaturation().trial());
-    Ceiling ceiling = ceiling(read, ceilingCores, limit);
+    LearnedCpu known =
+        recalled.after(
+            read.cpu, before.againstSaturation().trial(), guard.againstSaturation().trial());
+    Ceiling ceiling = ceiling(read, known);
     double idle = IdleUse.after(known.idleCores(), read.cpu, ceiling.cores());
-    boolean first = known.firstCount() == 0 && ceilingCores == 0 && !observed;
+    boolean firstDay = known.track().served() == 0;
+    boolean first = known.firstCount() == 0 && firstDay && !observed;
     String unit = asked.target().identity().loadOrDefault().orchestrator().cpuUnit();
     CpuNeed need =
         new CpuNeed(
@@ -130,17 +121,12 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
     boolean guessed =
         asked.parameters().maxCpuShare().isEmpty()
             && asked.parameters().targetCpuShare().isEmpty()
-            && ceilingCores == 0;
+            && firstDay;
     Lesson lesson =
         new Lesson(
             learned
                 .with(startup(read.cpu), learned.capacity())
-                .with(
-                    new LearnedCpu(
-                        idle,
-                        ceilingCores,
-                        first ? read.fleet.running() : known.firstCount(),
-                        limit)),
+                .with(known.with(idle, first ? read.fleet.running() : known.firstCount())),
             need,
             guessed ? List.of(new Floor(read.fleet.withPending(), Cause.FIRST_DAY)) : List.of(),
             guard.hidesLoad(reading) ? DataQuality.SATURATED : DataQuality.COMPLETE,
@@ -153,7 +139,7 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
                     .toList(),
                 List.of(),
                 0,
-                Incident.of(guard, reading, limit.cores(read.cpu), unit)));
+                Incident.of(guard, reading, known.fullCores(read.cpu), unit)));
     double allowed = reachable(ceiling, idle);
     return scaleUps
         .addedTo(
@@ -169,7 +155,23 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
             asked, need.limited(read.fleet), need.work(read.load), Double.POSITIVE_INFINITY);
   }
 
-  private Ceiling ceiling(Read read, double learnedCores, CpuLimit limit) {
+  /** Plans keep replicas below the ceiling, so their own history would lower it day by day. */
+  private LearnedCpu recalled(Read read, boolean observed) {
+    LearnedCpu known = learned.cpu();
+    double ran =
+        observed || known.track().served() == 0
+            ? Ceiling.learned(
+                read.load.past().history(),
+                read.cpu,
+                known.firstCount(),
+                read.cpu.usable(read.request))
+            : 0;
+    return ran > 0
+        ? known.with(known.track().recalling(ran, Work.UNKNOWN, asked.now().getEpochSecond()))
+        : known;
+  }
+
+  private Ceiling ceiling(Read read, LearnedCpu known) {
     PlanningParameters parameters = asked.parameters();
     double request = read.cpu.usable(read.request);
     // The target of an HPA is a share of all containers.
@@ -177,9 +179,9 @@ record UsedCpu(PlanningContext asked, Learned learned) implements LoadKind {
         parameters.targetCpuShare().stream().map(share -> share * read.request / request).findAny();
     return Ceiling.of(
         new Ceiling.Typed(parameters.maxCpuShare(), target),
-        learnedCores,
+        known.track(),
         request,
-        limit.cores(read.cpu) * (read.cpu.highestShare() / Resource.HIGHEST_UTILIZATION));
+        known.fullCores(read.cpu) * (read.cpu.highestShare() / Resource.HIGHEST_UTILIZATION));
   }
 
   /** No count brings replicas below a ceiling that their idle use exceeds. */
