@@ -50,9 +50,14 @@ public record Follower(
 
   /**
    * Returns the state after a look at the workload. The optimizer should hear at once of a count
-   * that others have changed, and of a refused order.
+   * that others have changed, of a refused order, and of demand at zero replicas.
    */
-  public State observe(State state, Workload workload, Moment now) {
+  public State observe(State past, Workload workload, Moment now) {
+    boolean wakes =
+        workload.current() == 0
+            && workload.is(Condition.HAS_DEMAND)
+            && past.step(now).filter(step -> step.count() == 0).isPresent();
+    State state = wakes ? past.outdated() : past;
     if (platform.orders().isEmpty()) {
       boolean changed =
           state.kept().filter(kept -> !kept.replicas().equals(workload.replicas())).isPresent();
