@@ -6,7 +6,7 @@ import { clock, dayAndClock, html, number, percent, rate, seconds } from './form
 /**
  * @typedef {{ requests_per_second: number, requests: number, bad_share: number, response_ms: number | null }} Point
  * @typedef {{ at: string, before: number, release: boolean }} Drop
- * @typedef {{ since: string, proven_requests_per_second: number, concurrency_limit: number, unloaded_ms: number, knee_ms: number }} Evidence
+ * @typedef {{ since: string, proven_requests_per_second: number, seen: boolean, concurrency_limit: number, unloaded_ms: number, knee_ms: number }} Evidence
  * @typedef {{ name: string, limit: number, utilization: number, target: number, stated: boolean }} Resource
  * @typedef {{ requests_per_second: number, basis: keyof typeof BASIS, probed: boolean, resource?: Resource, evidence: Evidence, drop?: Drop, points: Point[] }} Capacity
  */
@@ -19,10 +19,8 @@ const BASIS = {
   limit: 'Learned. At higher rates requests have waited or failed.',
 };
 
-const ASSUMED = 'An estimate from the history, or from the first load that was read. No replica has been seen to serve that rate since.';
+const ASSUMED = 'An estimate from the history, the first load or an overload. No replica has been seen to serve that rate since.';
 
-/** A point within this factor of a rate shows that it was served. */
-const NEAR = 1.1;
 const TOP = 12;
 const BOTTOM = 112;
 /** The scale of bad shares is logarithmic, from this one to all requests. */
@@ -78,8 +76,7 @@ export function card(capacity, promised, timed) {
   }
   const { drop, evidence, points } = capacity;
   const allowed = 1 - promised / 100;
-  // The proven rate begins as an assumption, and only the points are measured.
-  const seen = points.some((point) => NEAR * point.requests_per_second >= evidence.proven_requests_per_second);
+  const { seen } = evidence;
   const assumed = capacity.basis === 'lower_bound' && !seen;
   const estimated = assumed || (capacity.basis !== 'typed' && capacity.basis !== 'measured' && capacity.requests_per_second > evidence.proven_requests_per_second);
   const height = (/** @type {number} */ share) => 1 - Math.log(Math.max(LEAST_SHARE, share)) / Math.log(LEAST_SHARE);

@@ -36,9 +36,6 @@ public final class ShortReason {
   /** Room beyond this multiple of the load is what explains a count. */
   private static final double MUCH_ROOM = 1.25;
 
-  /** A capacity within this factor of the proven rate is explained by that rate. */
-  private static final double NEAR = 1.1;
-
   private final Decision decision;
   private final int running;
   private final int count;
@@ -321,10 +318,12 @@ public final class ShortReason {
     return decision
         .capacity()
         .filter(learned -> learned.basis() != Capacity.Basis.TYPED)
-        .map(learned -> learned.evidence().provenRate())
-        .map(proven ->
-            each <= NEAR * proven
-                ? named(Cause.SERVED, loadNow(), rounded(Math.min(each, proven)))
+        .map(learned ->
+            learned.isProven()
+                ? named(
+                    Cause.SERVED,
+                    loadNow(),
+                    rounded(Math.min(each, learned.evidence().provenRate())))
                 : named(Cause.ESTIMATED, loadNow(), rounded(each)))
         .orElse(
             named(

@@ -24,6 +24,18 @@ class MeasuredPromiseTest {
   private final Scenario scenario = new Scenario().earlierCount(10);
 
   @Test
+  void aRateThatNoReplicaHasHadIsCalledAnEstimate() {
+    Run run =
+        new Scenario()
+            .earlierCount(10)
+            .load(second -> second < -3600 ? 100 : 50)
+            .history("1d")
+            .start();
+
+    assertThat(run.play("1m").lastDecision().reason()).contains("(estimated, and may be more: ");
+  }
+
+  @Test
   void beginsWithTheRunningReplicasAndNeedsNoSeriesOfNomad() {
     Run run = scenario.onKubernetes().start();
     Timeline first = run.play("15s");
@@ -68,7 +80,7 @@ class MeasuredPromiseTest {
       Fault fault, double amount, String words) {
     Timeline all = scenario.with(fault.of(amount).at("21m")).start().play("30m");
 
-    assertThat(all.lastDecision().reason()).contains("(learned", words);
+    assertThat(all.lastDecision().reason()).contains("and may be more: ", words);
     assertThat(all.slo().measured().orElseThrow().lost())
         .isCloseTo(100 - all.good(), withinPercentage(10));
   }

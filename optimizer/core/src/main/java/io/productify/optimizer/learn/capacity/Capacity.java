@@ -30,6 +30,20 @@ public record Capacity(
     DoubleUnaryOperator badShare,
     Supplier<List<Point>> points) {
 
+  /** A rate within this factor of one that was served counts as served. */
+  private static final double NEAR = 1.1;
+
+  /** Tells whether a replica was measured at the proven rate, which begins as an assumption. */
+  public boolean wasSeen() {
+    return points.get().stream()
+        .anyMatch(point -> NEAR * point.requestsPerSecond() >= evidence.provenRate());
+  }
+
+  /** Tells whether a replica gets no more than about the proven rate. */
+  public boolean isProven() {
+    return requestsPerSecond <= NEAR * evidence.provenRate();
+  }
+
   /** Tells whether nothing has shown that a replica serves no more. */
   public boolean isOpen() {
     return basis == Basis.LOWER_BOUND || basis == Basis.GUESS;

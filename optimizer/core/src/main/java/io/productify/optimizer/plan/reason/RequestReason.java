@@ -194,7 +194,7 @@ public final class RequestReason {
                         .formatted(
                             plain(evidence.concurrencyLimit()),
                             plain(1000 * evidence.unloadedSeconds()))
-                    : "%s served".formatted(plain(evidence.provenRate())),
+                    : plain(evidence.provenRate()) + (capacity.wasSeen() ? " served" : " assumed"),
                 DAY_AND_CLOCK.format(
                     Instant.ofEpochSecond(evidence.sinceEpochSecond())
                         .atZone(load.past().calendar().zone())),
@@ -203,7 +203,10 @@ public final class RequestReason {
       case TYPED -> "";
       case MEASURED -> measured(capacity);
       case GUESS -> " (a guess, until replicas have served well for two minutes)";
-      case LOWER_BOUND -> " (learned, and may be more: " + figures;
+      case LOWER_BOUND ->
+          (capacity.wasSeen() && capacity.isProven() ? " (learned" : " (estimated")
+              + ", and may be more: "
+              + figures;
       case LIMIT -> " (learned at the knee: " + figures;
     };
   }

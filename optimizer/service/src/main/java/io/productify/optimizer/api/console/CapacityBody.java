@@ -57,6 +57,8 @@ public record CapacityBody(
    *
    * @param since when the proven rate was last set
    * @param provenRequestsPerSecond the rate that one replica is known to serve well
+   * @param seen whether a replica was measured at that rate; else it comes from the history or the
+   *     first load
    * @param concurrencyLimit the requests that it works on at that rate
    * @param unloadedMs the mean response time without waiting
    * @param kneeMs the mean response time at the knee
@@ -64,14 +66,17 @@ public record CapacityBody(
   public record EvidenceBody(
       String since,
       double provenRequestsPerSecond,
+      boolean seen,
       double concurrencyLimit,
       double unloadedMs,
       double kneeMs) {
 
-    static EvidenceBody of(Capacity.Evidence evidence) {
+    static EvidenceBody of(Capacity capacity) {
+      Capacity.Evidence evidence = capacity.evidence();
       return new EvidenceBody(
           AheadBody.time(evidence.sinceEpochSecond()),
           evidence.provenRate(),
+          capacity.wasSeen(),
           evidence.concurrencyLimit(),
           1000 * evidence.unloadedSeconds(),
           1000 * evidence.kneeSeconds());
@@ -102,7 +107,7 @@ public record CapacityBody(
         capacity.basis().label(),
         capacity.probed(),
         capacity.resource().map(resource -> ResourceBody.of(resource, capacity)).orElse(null),
-        EvidenceBody.of(capacity.evidence()),
+        EvidenceBody.of(capacity),
         capacity
             .drop()
             .map(drop ->
