@@ -3,6 +3,7 @@ package io.productify.client;
 import com.google.gson.JsonPrimitive;
 import io.productify.control.Floors;
 import io.productify.control.Limits;
+import io.productify.control.LoadRule;
 import io.productify.control.Plan;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -16,6 +17,7 @@ public final class PlanJson {
   private static final int MAX_REASON_LENGTH = 500;
   private static final int MAX_NAME_LENGTH = 100;
   private static final int MAX_FLOORS = 100;
+  private static final int MAX_QUERY_LENGTH = 16_384;
 
   private PlanJson() {}
 
@@ -80,6 +82,19 @@ public final class PlanJson {
     } catch (DateTimeParseException e) {
       return Optional.empty();
     }
+  }
+
+  /** The plan holds without its rule too, so one that cannot be read is none. */
+  public static Optional<LoadRule> loadRule(Json json) {
+    return Optional.of(
+            new LoadRule(
+                json.text("query"),
+                json.decimal("requests_per_second_per_replica").orElse(0),
+                Math.clamp(json.number("spare_replicas"), 0, Limits.MAX_COUNT),
+                Math.clamp(json.number("max_replicas"), 0, Limits.MAX_COUNT),
+                json.number("from_epoch_second")))
+        .filter(rule -> !rule.query().isBlank() && rule.query().length() <= MAX_QUERY_LENGTH)
+        .filter(rule -> rule.perReplica() > 0 && Double.isFinite(rule.perReplica()));
   }
 
   private static Optional<Integer> stepSeconds(Json object) {

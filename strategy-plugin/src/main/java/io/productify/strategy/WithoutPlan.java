@@ -1,7 +1,7 @@
 package io.productify.strategy;
 
+import io.productify.control.LoadRule;
 import io.productify.control.Moment;
-import io.productify.strategy.plan.LoadRule;
 import io.productify.strategy.source.LoadReader;
 import io.productify.strategy.state.KeptChecks;
 import java.util.Locale;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.productify.client.CallFailure.Kind;
 import io.productify.control.Floors;
 import io.productify.control.Limits;
+import io.productify.control.LoadRule;
 import io.productify.control.Moment;
 import io.productify.control.Plan;
 import io.productify.strategy.StrategySetup.Settings;
@@ -19,7 +20,6 @@ import io.productify.strategy.optimizer.OptimizeRequest;
 import io.productify.strategy.optimizer.PlanReply;
 import io.productify.strategy.plan.Answer;
 import io.productify.strategy.plan.Evaluation;
-import io.productify.strategy.plan.LoadRule;
 import io.productify.strategy.policy.AgentConfig;
 import io.productify.strategy.policy.GroupName;
 import io.productify.strategy.policy.InvalidConfigException;
@@ -180,6 +180,20 @@ class WithoutPlanTest {
     restart();
     assertThat(List.of(evaluate().count(), evaluate().count(), evaluate().count()))
         .containsExactly(3, 3, 6);
+  }
+
+  @Test
+  void theAnswerToARefusedPolicyDuringAPauseEndsTheFloorsAndTheRule() throws Exception {
+    lastPlan(false, 0);
+    load = OptionalDouble.of(60);
+    Optional<Floors> none = Optional.of(new Floors(now, 15, List.of(0)));
+    Plan held = new Plan(List.of(3), 15, true, true, none, new Plan.Origin("hold", "refused"));
+    reply = CompletableFuture.completedFuture(new PlanReply.Planned(held));
+    assertThat(evaluate().count()).isEqualTo(3);
+
+    reply = CompletableFuture.completedFuture(DOWN);
+    now = now.plusSeconds(1800);
+    assertThat(evaluate().count()).isEqualTo(3);
   }
 
   @ParameterizedTest

@@ -10,7 +10,6 @@ import io.productify.control.Plan;
 import io.productify.strategy.nomad.JobPolicy;
 import io.productify.strategy.optimizer.PlanReply.Failed;
 import io.productify.strategy.optimizer.PlanReply.Planned;
-import io.productify.strategy.plan.LoadRule;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
@@ -79,7 +78,9 @@ public record HttpOptimizer(
   private static Planned planned(Json answer, StrategyConfig config) {
     Plan plan = PlanJson.read(answer, config.planning().cacheSeconds());
     return new Planned(
-        plan, LoadRule.read(answer.at("load_rule")), plan.isBlind() && !answer.has("load_rule"));
+        plan,
+        PlanJson.loadRule(answer.at("load_rule")),
+        plan.isBlind() && !answer.has("load_rule"));
   }
 
   /**

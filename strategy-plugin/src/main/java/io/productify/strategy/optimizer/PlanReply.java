@@ -3,8 +3,8 @@ package io.productify.strategy.optimizer;
 import io.productify.client.CallFailure;
 import io.productify.client.CallFailure.Kind;
 import io.productify.client.Failure;
+import io.productify.control.LoadRule;
 import io.productify.control.Plan;
-import io.productify.strategy.plan.LoadRule;
 import java.util.Optional;
 
 /** The result of a request for a plan. */

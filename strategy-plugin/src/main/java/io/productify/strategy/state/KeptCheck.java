@@ -4,11 +4,11 @@ import io.productify.client.Json;
 import io.productify.client.PlanJson;
 import io.productify.control.Floors;
 import io.productify.control.Limits;
+import io.productify.control.LoadRule;
 import io.productify.control.Moment;
 import io.productify.control.State;
 import io.productify.strategy.nomad.JobPolicy;
 import io.productify.strategy.plan.Evaluation.Check;
-import io.productify.strategy.plan.LoadRule;
 import io.productify.strategy.policy.GroupName;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity.Application;
@@ -111,7 +111,15 @@ public record KeptCheck(
                 "group", known.name().group(),
                 "min", known.limits().min(),
                 "max", known.limits().max())));
-    rule.ifPresent(known -> all.put("load_rule", known.fields()));
+    rule.ifPresent(known ->
+        all.put(
+            "load_rule",
+            Map.of(
+                "query", known.query(),
+                "requests_per_second_per_replica", known.perReplica(),
+                "spare_replicas", known.spare(),
+                "max_replicas", known.max(),
+                "from_epoch_second", known.fromEpochSecond())));
     floors.ifPresent(known ->
         all.put(
             "floors",
@@ -138,7 +146,7 @@ public record KeptCheck(
                 name.get(8),
                 name.get(9))),
         Optional.of(json.at("policy")).filter(any -> json.has("policy")).map(KeptCheck::policy),
-        LoadRule.read(json.at("load_rule")),
+        PlanJson.loadRule(json.at("load_rule")),
         PlanJson.floors(json.at("floors")),
         State.Role.valueOf(json.text("role")),
         json.is("own_zero"));

@@ -1,9 +1,9 @@
 package io.productify.strategy.state;
 
+import io.productify.control.LoadRule;
 import io.productify.control.Moment;
 import io.productify.control.State;
 import io.productify.strategy.nomad.JobPolicy;
-import io.productify.strategy.plan.LoadRule;
 import io.productify.strategy.policy.StrategyConfig;
 import io.productify.strategy.policy.StrategyConfig.CheckIdentity;
 import java.io.IOException;

@@ -11,6 +11,7 @@ import io.productify.optimizer.plan.engine.PlanProblem;
 import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.limits.CalendarLimits;
 import io.productify.optimizer.plan.limits.EffectiveLimits;
+import io.productify.optimizer.plan.request.Horizon;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.plan.request.PlanningContext;
 import io.productify.optimizer.plan.request.PlanningParameters;
@@ -41,7 +42,7 @@ public final class FloorPlanner {
   private static final int MIN_AGE_STEPS = 5;
 
   /** Nothing corrects a floor, so it leaves room for a day that is a quarter busier than usual. */
-  private static final double UTILIZATION = 0.8;
+  public static final double UTILIZATION = 0.8;
 
   private final Function<String, LocalCalendar> calendars;
   private final Map<ScalingTarget, Cached> cache;
@@ -126,21 +127,23 @@ public final class FloorPlanner {
   private static Floors ofLoad(PlanningContext context, ExpectedLoad load, PlanProblem problem) {
     PlanningParameters parameters = context.parameters();
     DailyPattern pattern = new DailyPattern(load.collected().load().past());
-    int useful = load.lesson().need().mostUseful();
+
     double perReplica = UTILIZATION * problem.replica().requestsPerSecond();
-    long affordable =
-        parameters.budgetReplicaSteps(problem.replica(), context.horizon()).orElse(Long.MAX_VALUE)
-            / context.horizon().steps();
+    int most = mostReplicas(parameters, load, problem, context.horizon());
     return floors(
         context,
         from -> {
           double peak = pattern.peak(from.getEpochSecond(), coveredSeconds(context));
           double needed = perReplica > 0 ? Math.ceil(peak / perReplica) : 0;
-          return (int)
-              Math.min(
-                  (double) Math.min(useful, affordable),
-                  needed + parameters.spareReplicas().onTopOf(needed));
+          return (int) Math.min((double) most, needed + parameters.spareReplicas().onTopOf(needed));
         });
+  }
+
+  /** Returns the most replicas that the budget allows and that the load can use. */
+  public static int mostReplicas(
+      PlanningParameters parameters, ExpectedLoad load, PlanProblem problem, Horizon horizon) {
+    long steps = parameters.budgetReplicaSteps(problem.replica(), horizon).orElse(Long.MAX_VALUE);
+    return (int) Math.min(load.lesson().need().mostUseful(), steps / horizon.steps());
   }
 
   private static Cached combined(

@@ -62,6 +62,19 @@ class ScaleToZeroTest {
         .isBetween(minutes * STEPS_OF_A_MINUTE, (minutes + 1) * STEPS_OF_A_MINUTE);
   }
 
+  @ParameterizedTest
+  @CsvSource({"1", "8"})
+  void clientsThatRetryDuringTheStartLoseNothingAndGetFewReplicas(double rate) {
+    ServiceProfile impatient =
+        new ServiceProfile().queue(ServiceProfile.UNBOUNDED).timeout(30).retries(3).held();
+
+    Timeline visit = visited(rate, "5m").service(impatient).start().play("20m");
+
+    assertThat(visit.lost()).as("%s", visit).isZero();
+    assertThat(Collections.max(visit.counts())).as("%s", visit).isLessThanOrEqualTo(3);
+    assertThat(visit.lastCount()).as("%s", visit).isZero();
+  }
+
   @Test
   void aLoadBeyondOneReplicaGetsThoseOfItsRate() {
     Timeline visit = visited(18, "5m").start().play("20m");
