@@ -61,6 +61,7 @@ class OperatorCommandsTest {
       assertThat(paused.at("/desired/0").asInt()).isEqualTo(40);
       assertThat(optimizer.order("decisions", "--app=shop"))
           .contains("08:30 UTC: freeze; ticket 7");
+      aRefusedPolicyKeepsItsPause(optimizer);
       optimizer.process().stop();
       ChildProcess replay =
           scene.start(
@@ -103,6 +104,24 @@ class OperatorCommandsTest {
           assertThat(answer.statusCode()).as(body).isIn(404, 422);
           assertThat(answer.body()).contains(message);
         });
+  }
+
+  private static void aRefusedPolicyKeepsItsPause(OptimizerService optimizer) {
+    plan(optimizer, "blog");
+    String mistaken =
+        REQUEST.formatted("blog").replace("50}", "50, 'overrides': {'service_level': 999}}");
+    assertThat(post(optimizer, "/optimize", TOKEN, mistaken).statusCode()).isEqualTo(422);
+
+    give(optimizer, "{'command':'pause','app':'blog','direction':'up'}");
+    JsonNode held =
+        Unchecked.io(() -> JSON.readTree(post(optimizer, "/optimize", TOKEN, mistaken).body()));
+
+    assertThat(held.path("no_change").asBoolean()).isTrue();
+    assertThat(held.at("/floors/counts")).hasToString("[0]");
+    assertThat(held.path("load_rule").has("query")).isFalse();
+    assertThat(held.path("reason").asText()).contains("Paused scale-up", "refused: service_level");
+    give(optimizer, "{'command':'resume','app':'blog'}");
+    assertThat(post(optimizer, "/optimize", TOKEN, mistaken).statusCode()).isEqualTo(422);
   }
 
   private static void aReaderChangesNothing(OptimizerService optimizer) {

@@ -1,5 +1,6 @@
 package io.productify.optimizer.plan.request;
 
+import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.plan.request.Command.Direction;
 import io.productify.optimizer.plan.request.Command.Kind;
 import io.productify.optimizer.plan.request.Command.Scope;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -125,10 +127,20 @@ public record Commands(List<Command> all) {
     return own.ofKind(Kind.OBSERVE).findAny().isPresent() ? paused.asObserved() : paused;
   }
 
-  private void pause(Direction direction, Parameter setting, Map<Parameter, Object> overrides) {
-    all.reversed().stream()
+  /** Returns the command that forbids an application to add replicas; observe mode comes first. */
+  public Optional<Command> againstScaleUps(ScalingTarget target, Instant now) {
+    Commands own = about(Scope.of(target)).at(now);
+    return Stream.concat(own.ofKind(Kind.OBSERVE), own.pauses(Direction.UP)).findFirst();
+  }
+
+  private Stream<Command> pauses(Direction direction) {
+    return all.reversed().stream()
         .filter(one -> isAboutPauses(one) && one.direction().includes(direction))
-        .takeWhile(one -> one.kind() == Kind.PAUSE)
+        .takeWhile(one -> one.kind() == Kind.PAUSE);
+  }
+
+  private void pause(Direction direction, Parameter setting, Map<Parameter, Object> overrides) {
+    pauses(direction)
         .map(Command::until)
         .max(Comparator.naturalOrder())
         .filter(end -> end.isAfter(Pause.end(overrides.getOrDefault(setting, false))))

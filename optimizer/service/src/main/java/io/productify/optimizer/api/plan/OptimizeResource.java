@@ -124,6 +124,8 @@ public final class OptimizeResource {
                 nodes,
                 explain ? ExplanationBody.of(decision, tailPoints) : null,
                 loadRule ? LoadRuleBody.of(decision, source) : null))
+        .onFailure(RefusedUnderACommand.class)
+        .recoverWithItem(RefusedUnderACommand::response)
         .map(response -> respond(response, tokenInHeader));
   }
 

@@ -6,10 +6,12 @@ import io.productify.optimizer.adapters.json.Nullables;
 import io.productify.optimizer.adapters.json.ServiceLevelBody;
 import io.productify.optimizer.forecast.accuracy.ForecastHealth;
 import io.productify.optimizer.pipeline.Decision;
+import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.pipeline.ExpectedLoad;
 import io.productify.optimizer.pipeline.ShortReason;
 import io.productify.optimizer.pipeline.nodes.NodeDemand;
 import io.productify.optimizer.plan.engine.PlanPrice;
+import io.productify.optimizer.plan.request.Command;
 import io.productify.optimizer.view.serving.PlanProjection;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
@@ -81,6 +83,8 @@ public record OptimizeResponse(
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable ExplanationBody explanation) {
 
+  private static final int HELD_SECONDS = 15;
+
   /**
    * The floors of the next day.
    *
@@ -143,6 +147,36 @@ public record OptimizeResponse(
       return new CostBreakdown(
           price.replicas(), price.unservedDemand(), price.carry(), price.changes());
     }
+  }
+
+  /** Keeps the count of a refused policy, and ends the floors and the rule of its last plan. */
+  static OptimizeResponse held(DecisionSummary refusal, Command command) {
+    boolean paused = command.kind() == Command.Kind.PAUSE;
+    Floors none = new Floors(refusal.stamp().now(), HELD_SECONDS, List.of(0));
+    return new OptimizeResponse(
+        new int[] {refusal.counts().current()},
+        HELD_SECONDS,
+        paused ? FloorsBody.of(none) : null,
+        LoadRuleBody.NONE,
+        null,
+        "hold",
+        true,
+        null,
+        null,
+        paused,
+        null,
+        ForecastHealth.UNKNOWN.regime(),
+        "The policy is refused, and a command holds the count",
+        command.text() + "; " + refusal.reason(),
+        refusal.stamp().decisionId(),
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null,
+        null);
   }
 
   /**

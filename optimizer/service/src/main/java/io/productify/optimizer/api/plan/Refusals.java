@@ -2,6 +2,7 @@ package io.productify.optimizer.api.plan;
 
 import static io.productify.optimizer.api.input.RequestReader.text;
 
+import io.productify.optimizer.api.commands.CommandBook;
 import io.productify.optimizer.api.guard.Violation;
 import io.productify.optimizer.api.input.RequestReader;
 import io.productify.optimizer.load.Identity;
@@ -10,6 +11,7 @@ import io.productify.optimizer.load.source.LoadSources;
 import io.productify.optimizer.pipeline.Committer;
 import io.productify.optimizer.pipeline.DecisionSummary;
 import io.productify.optimizer.plan.engine.policy.Limits;
+import io.productify.optimizer.plan.request.Command;
 import io.productify.optimizer.plan.request.DecisionStamp;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.state.ApplicationNames;
@@ -31,12 +33,17 @@ record Refusals(
     Committer committer,
     Supplier<DecisionStamp> stamps,
     RequestReader reader,
-    LoadSources sources) {
+    LoadSources sources,
+    CommandBook commands) {
 
   private static final int LONGEST_REASON = 1000;
   private static final int MOST_REPLICAS = 100_000;
 
-  /** Adds a request with wrong fields, if it tells its application and its count. */
+  /**
+   * Adds a request with wrong fields, if it tells its application and its count.
+   *
+   * @throws RefusedUnderACommand if that application must not scale up
+   */
   void add(OptimizeRequest request, List<Violation> violations) {
     OptimizeRequest.Check check = request.check();
     Long running = request.currentReplicas();
@@ -58,7 +65,7 @@ record Refusals(
    *
    * @param mistake what is wrong with the policy, and its remedy
    */
-  void add(OptimizeRequest.Check check, int running, String mistake) {
+  private void add(OptimizeRequest.Check check, int running, String mistake) {
     if (!reader.violations(check).isEmpty()) {
       return;
     }
@@ -82,7 +89,15 @@ record Refusals(
                             .map(place -> " of " + Excerpt.of(place.text()))
                             .orElse(""),
                         Excerpt.of(mistake.strip(), LONGEST_REASON))))
-        .ifPresent(row -> committer.listener().failed(row.refused(committer.mode())));
+        .ifPresent(this::add);
+  }
+
+  private void add(DecisionSummary row) {
+    committer.listener().failed(row.refused(committer.mode()));
+    Optional<Command> command = commands.inForce().againstScaleUps(row.target(), row.stamp().now());
+    if (command.isPresent()) {
+      throw new RefusedUnderACommand(row, command.get());
+    }
   }
 
   ApplicationNames names() {
