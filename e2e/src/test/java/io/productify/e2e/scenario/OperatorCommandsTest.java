@@ -158,6 +158,7 @@ class OperatorCommandsTest {
       Await.until("the pause", () -> count(serving, "blog") == 40);
       give(told, "{'command':'resume','all':true}");
       Await.until("its end", () -> count(serving, "blog") < 40);
+      aTaskGroupIsKnownToBoth(told, serving);
       told.order("observe", "blog");
       Await.until("observe mode", () -> plan(serving, "blog").path("no_change").asBoolean());
       told.order("observe", "blog", "--off");
@@ -165,7 +166,7 @@ class OperatorCommandsTest {
 
       told.order("forget", "blog");
       Await.until("the mark", () -> seriesOfBlog(serving).equals(List.of(FORGOTTEN)));
-      assertThat(serving.ask("/serving").path("applications")).isEmpty();
+      assertThat(serving.ask("/serving").path("applications")).hasSize(1);
       serving.kill();
       serving.restart();
       Await.until("the mark", () -> seriesOfBlog(serving).equals(List.of(FORGOTTEN)));
@@ -175,6 +176,27 @@ class OperatorCommandsTest {
       assertThat(seriesOfBlog(serving))
           .anyMatch(line -> line.startsWith("pfy_optimizer_desired_replicas"));
     }
+  }
+
+  /** The policy states no group, and the instance that is told has never served it. */
+  private static void aTaskGroupIsKnownToBoth(OptimizerService told, OptimizerService serving) {
+    String request =
+        REQUEST
+            .formatted("shop")
+            .replace(
+                "\"group\": \"web\"",
+                "'policy_id': 'id', 'nomad_namespace': 'default', 'nomad_job': 'shop', 'nomad_group': 'front'");
+    assertThat(post(serving, "/optimize", TOKEN, request).statusCode()).isEqualTo(200);
+
+    Await.until(
+        "a pause of the task group",
+        () ->
+            post(told, "/commands", TOKEN, "{'command':'pause','group':'front'}").statusCode()
+                == 200);
+    give(told, "{'command':'resume','app':'shop'}");
+
+    assertThat(told.ask("/commands").path("in_force")).hasSize(2);
+    give(told, "{'command':'resume','all':true}");
   }
 
   private static List<String> seriesOfBlog(OptimizerService optimizer) {

@@ -96,6 +96,11 @@ public final class KeptChecks {
     return of(identity).rule();
   }
 
+  /** Returns the policy inside a job in which a check was last found. */
+  public synchronized Optional<JobPolicy> policy(CheckIdentity identity) {
+    return of(identity).policy().filter(known -> !known.isInAFile());
+  }
+
   /** Takes the rule of a new plan. A plan without one ends the last. */
   public synchronized void planned(CheckIdentity identity, Optional<LoadRule> rule, Moment now) {
     Optional<StrategyConfig> config =

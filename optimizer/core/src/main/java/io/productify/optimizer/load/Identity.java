@@ -85,11 +85,13 @@ public record Identity(
   }
 
   /**
-   * Returns a text that tells its load and its own name from others. It is stored, so its form must
-   * not change.
+   * Returns a text that tells its load and its own name from others. A name that may come from the
+   * job is left out. It is stored, so its form must not change.
    */
   public String loadDigest() {
-    boolean implied = load.filter(named -> nameFor(named, job).equals(name)).isPresent();
+    boolean implied =
+        load.filter(named -> named.isQuery() || named.isCpu() || nameFor(named, job).equals(name))
+            .isPresent();
     return digest(
         String.join(
             "\n",

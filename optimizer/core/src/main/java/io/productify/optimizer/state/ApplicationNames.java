@@ -92,7 +92,7 @@ public final class ApplicationNames {
                 identity.loadDigest(),
                 new Name.Check(place, check, identity.matchersDigest(), text(stated)),
                 "",
-                !identity.namespace().isEmpty()));
+                false));
   }
 
   private static String text(ScalingTarget target) {
@@ -210,14 +210,17 @@ public final class ApplicationNames {
   }
 
   /**
-   * The label {@code namespace} of a load need not be Nomad's. So that narrows it only if the
-   * policy has ever said so, or a job of another namespace has the same load.
+   * The label {@code namespace} of a load need not be Nomad's. So that narrows it only once a plan
+   * has read it so, for this job or for one of another namespace. Of two such jobs, the later one
+   * tries that first.
    */
   private ScalingTarget named(ScalingTarget stated, Name name) {
     Placement place = name.check().place();
+    boolean later = !text(name.target()).equals(name.check().stated());
     boolean narrowed =
         name.namespaced()
             || ofLoad(name.load()).stream()
+                .filter(other -> later || other.namespaced())
                 .map(Name::check)
                 .anyMatch(other ->
                     other.matchers().equals(name.check().matchers())
@@ -231,6 +234,28 @@ public final class ApplicationNames {
         new Identity(own.name(), namespace, own.job(), own.load(), own.matchers()),
         stated.refusalsApart(),
         stated.placement());
+  }
+
+  /** Notes that a plan has read the load of an application. */
+  synchronized void planned(ScalingTarget target, Instant now) {
+    Name name = names.get(Name.keyOf(target));
+    if (name != null && !name.namespaced() && !target.identity().namespace().isEmpty()) {
+      put(
+          new Name(name.target(), name.load(), name.check(), name.formerPolicy(), true),
+          !provisional.contains(name.key()),
+          now);
+    }
+  }
+
+  /** Reads the names that other instances have given. Never fails. */
+  public CompletionStage<Boolean> loadAll() {
+    return store.loadNames("", this::restore);
+  }
+
+  /** Adds its task group to an application that is known only by its key. */
+  public synchronized ScalingTarget placed(ScalingTarget target) {
+    Name name = names.get(Name.keyOf(target));
+    return name == null ? target : target.at(name.check().place());
   }
 
   synchronized void restore(Name stored) {

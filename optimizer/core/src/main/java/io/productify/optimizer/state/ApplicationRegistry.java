@@ -160,6 +160,9 @@ public final class ApplicationRegistry {
     if (changes.measurements().isPresent() || memory.before().isPresent()) {
       entry.learned.commit(target, changes.learning(), memory, now);
     }
+    if (changes.learning().isPresent()) {
+      names.planned(target, now);
+    }
     removeIdle(now).forEach(idle -> idle.learned.save());
   }
 

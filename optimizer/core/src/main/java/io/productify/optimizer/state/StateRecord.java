@@ -86,7 +86,7 @@ public sealed interface StateRecord {
    * @param load see {@link Identity#loadDigest}
    * @param check the newest version of its check
    * @param formerPolicy the ID of the policy that had it before; may be empty
-   * @param namespaced whether its policy has ever stated a namespace
+   * @param namespaced whether a plan has ever read its load within a namespace
    */
   record Name(
       ScalingTarget target, String load, Check check, String formerPolicy, boolean namespaced)
@@ -106,7 +106,13 @@ public sealed interface StateRecord {
       }
 
       boolean readsLike(Check other) {
-        return place.text().equals(other.place.text()) && matchers.equals(other.matchers);
+        // Two checks of one policy may each watch a task.
+        boolean sibling =
+            place.policyId().equals(other.place.policyId())
+                && !place.task().equals(other.place.task());
+        return place.text().equals(other.place.text())
+            && matchers.equals(other.matchers)
+            && !sibling;
       }
     }
 
@@ -117,11 +123,15 @@ public sealed interface StateRecord {
           load,
           asked.check,
           policy.equals(asked.check.place.policyId()) ? formerPolicy : policy,
-          namespaced || asked.namespaced);
+          namespaced);
     }
 
     @Override
     public Object key() {
+      return keyOf(target);
+    }
+
+    static Object keyOf(ScalingTarget target) {
       return List.of("name", target.group(), target.app());
     }
   }

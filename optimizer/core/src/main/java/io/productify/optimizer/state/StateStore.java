@@ -29,7 +29,7 @@ public interface StateStore {
     return CompletableFuture.completedStage(true);
   }
 
-  /** Does the same for the names of the applications with a load. */
+  /** Does the same for the names of the applications with a load; an empty one stands for all. */
   default CompletionStage<Boolean> loadNames(String load, Consumer<StateRecord.Name> restore) {
     return CompletableFuture.completedStage(true);
   }

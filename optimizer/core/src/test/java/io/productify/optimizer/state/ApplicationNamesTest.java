@@ -88,6 +88,7 @@ class ApplicationNamesTest {
     states = instance();
 
     assertThat(ask(FULL.at(SHOP))).isEqualTo(BARE);
+    plan(FULL.at(SHOP), learned -> learned);
     ScalingTarget narrowed = ask(stated("", "", "", "env=prod").at(SHOP));
     assertThat(narrowed).isEqualTo(BARE);
     assertThat(narrowed.loadKey()).isNotEqualTo(ask(BARE.at(SHOP)).loadKey());
@@ -118,7 +119,51 @@ class ApplicationNamesTest {
 
     assertThat(staging).isNotEqualTo(BARE);
     assertThat(staging.identity().namespace()).isEqualTo("staging");
+    assertThat(ask(BARE.at(SHOP)).identity().namespace()).as("the label may be another").isEmpty();
+
+    plan(BARE.at(place("id-2", "staging", "shop")), learned -> learned);
     assertThat(ask(BARE.at(SHOP)).identity().namespace()).isEqualTo("prod");
+  }
+
+  @Test
+  void aNamespaceInWhichNoPlanHasFoundTheLoadCanBeRemovedAgain() {
+    plan(BARE.at(SHOP), learned -> learned);
+    ask(FULL.at(SHOP));
+
+    assertThat(ask(BARE.at(SHOP)).identity().namespace()).isEmpty();
+  }
+
+  @Test
+  void aQueryKeepsItsKeyIfAJobOfTheSameNameIsStated() {
+    Optional<NamedLoad> query = Optional.of(NamedLoad.parse("query", "sum(rate(a[1m]))"));
+    ScalingTarget before = ScalingTarget.of("", new Identity("shop", "", "", query, List.of()), "");
+    ScalingTarget after =
+        ScalingTarget.of("", new Identity("shop", "", "shop", query, List.of()), "");
+    ask(before.at(SHOP));
+
+    assertThat(ask(after.at(SHOP))).isEqualTo(before);
+  }
+
+  @Test
+  void twoChecksOfOnePolicyForTwoTasksStayApart() {
+    List<ScalingTarget> named = new ArrayList<>();
+    for (String task : List.of("app", "sidecar")) {
+      ScalingTarget stated =
+          ScalingTarget.of("", BARE.identity(), task)
+              .at(new Placement("id-1", "prod", "shop", "web", task));
+      named.add(states.names().assign(stated, task, NOW).toCompletableFuture().join());
+    }
+
+    assertThat(named).extracting(ScalingTarget::task).containsExactly("app", "sidecar");
+  }
+
+  @Test
+  void anotherInstanceFindsTheTaskGroupOfAKey() {
+    ask(BARE.at(SHOP));
+    states = instance();
+
+    assertThat(states.names().loadAll()).isCompletedWithValue(true);
+    assertThat(states.names().placed(BARE).placement()).contains(SHOP);
   }
 
   @Test

@@ -204,7 +204,7 @@ final class LastKnownTable {
       throws SQLException {
     return Statements.select(
         connection,
-        "select * from last_known where kind = ? and task = ? and written_by <> ? order by at_millis",
+        "select * from last_known where kind = ? and ? in (task, '') and written_by <> ? order by at_millis",
         LastKnownTable::known,
         NameRows.KIND,
         load,

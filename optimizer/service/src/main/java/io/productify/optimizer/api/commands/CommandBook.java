@@ -57,13 +57,17 @@ public final class CommandBook {
     return inForce;
   }
 
-  /** Adds the task group to the scope of an application that this instance has served. */
+  /** Adds the task group to the scope of an application. */
   Scope placed(Scope scope) {
     return scope
         .app()
-        .flatMap(app -> served.state(scope.group().orElseThrow(), app))
-        .map(state -> Scope.of(state.newest().target()))
+        .map(app -> Scope.of(placed(new ScalingTarget(scope.group().orElseThrow(), app, ""))))
         .orElse(scope);
+  }
+
+  /** A row of the log does not tell the task group. */
+  ScalingTarget placed(ScalingTarget target) {
+    return committer.states().names().placed(target);
   }
 
   boolean isStored() {
@@ -72,6 +76,7 @@ public final class CommandBook {
 
   /** Returns the newest row of each application that any instance has served. */
   List<DecisionSummary> applications() {
+    committer.states().names().loadAll().toCompletableFuture().join();
     Map<String, DecisionSummary> newest = new LinkedHashMap<>();
     database.ifPresent(stored ->
         stored.log().newestOfEach().forEach(row -> newest.put(Scope.of(row.target()).text(), row)));

@@ -105,7 +105,7 @@ public final class CommandsResource {
       book.give(
           command,
           known.stream()
-              .filter(row -> command.scope().includes(Scope.of(row.target())))
+              .filter(row -> command.scope().includes(Scope.of(book.placed(row.target()))))
               .filter(row -> command.scope().app().isPresent() || isActive(row, now))
               .toList());
     } catch (IllegalArgumentException full) {
@@ -168,7 +168,7 @@ public final class CommandsResource {
         .filter(row -> !row.target().app().isEmpty())
         .filter(row -> !isForgotten(row) || targets.containsKey(Scope.of(row.target()).text()))
         .forEach(row -> targets.put(Scope.of(row.target()).text(), row.target()));
-    return List.copyOf(targets.values());
+    return targets.values().stream().map(book::placed).toList();
   }
 
   private CommandsResponse response(@Nullable CommandBody given, Scope scope, boolean readOnly) {

@@ -12,14 +12,18 @@ import io.productify.optimizer.learn.Checkpoint;
 import io.productify.optimizer.learn.headroom.HeadroomEstimator;
 import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.load.Allocation;
+import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.RestoredState;
 import io.productify.optimizer.plan.learning.Learned;
 import io.productify.optimizer.simulation.Run;
 import io.productify.optimizer.simulation.Scenario;
 import io.productify.optimizer.simulation.service.ServiceProfile;
+import io.productify.optimizer.state.ApplicationRegistry;
 import io.productify.optimizer.state.StateRecord;
+import io.productify.optimizer.state.StateStore;
 import io.productify.optimizer.view.decisions.DecisionQuery;
 import io.productify.optimizer.view.decisions.Decisions;
 import java.io.IOException;
@@ -100,6 +104,24 @@ abstract class ReleasedStoreContract {
     } else {
       assertThat(actual).as(path).isEqualTo(released);
     }
+  }
+
+  @Test
+  void aRequestThatTellsItsJobFindsWhatWasLearnedWithoutIt() throws SQLException {
+    ApplicationRegistry states = new ApplicationRegistry(10, StateStore.NONE);
+    try (Store store = new Store(writtenBy("9951f2bf"))) {
+      StoreContract.facts(store, 10).forEach(states::restore);
+    }
+    Optional<NamedLoad> load = Optional.of(new NamedLoad("http", "bookshop"));
+    ScalingTarget stated =
+        ScalingTarget.of("web", new Identity("bookshop", "", "", load, List.of()), "server")
+            .at(new ScalingTarget.Placement("id", "prod", "bookshop", "web", "server"));
+
+    ScalingTarget named =
+        states.names().assign(stated, "load", Instant.EPOCH).toCompletableFuture().join();
+
+    assertThat(named.app()).isEqualTo("bookshop~494cd9b3");
+    assertThat(states.document(named)).contains("replica.highest_rate");
   }
 
   @Test
