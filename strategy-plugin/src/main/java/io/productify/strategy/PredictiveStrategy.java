@@ -112,12 +112,18 @@ final class PredictiveStrategy {
     return (known ? status : within(deadline.dividedBy(NOMADS_PART), status, Optional.empty()))
         .thenCompose(group -> {
           List<JobPolicy> found = now.groups().policiesOf(evaluation);
-          if (found.size() > 1) {
-            return CompletableFuture.completedFuture(
-                ofSeveralJobs(now, evaluation, found).about(namesOf(identity)));
-          }
-          Optional<JobPolicy> policy = found.stream().findAny();
-          StrategyConfig limited = policy.map(JobPolicy::limits).map(config::within).orElse(config);
+          Optional<JobPolicy> policy =
+              found.stream()
+                  .findFirst()
+                  .or(() ->
+                      now.withoutPlan()
+                          .kept()
+                          .policy(identity)
+                          .filter(_ -> now.groups().isUnread()));
+          StrategyConfig limited =
+              found.size() > 1
+                  ? config.refusedFor(ofSeveralJobs(found))
+                  : policy.map(JobPolicy::limits).map(config::within).orElse(config);
           return follow(
               new Question(identity, limited, evaluation, group, policy),
               now,
@@ -127,16 +133,11 @@ final class PredictiveStrategy {
 
   /**
    * The agent does not tell which of the jobs it asks for, and the plan of one could ruin another.
+   * Without a plan, a count only rises.
    */
-  private Answer ofSeveralJobs(Settings now, Evaluation evaluation, List<JobPolicy> found) {
-    String words =
-        "%s and %s have the same check, so the plugin cannot tell them apart: give each check its own name"
-            .formatted(found.get(0).name().text(), found.get(1).name().text());
-    reportMistake(now, evaluation, words);
-    log.fellBack(Kind.REFUSED.label());
-    Answer held = Answer.noChange(evaluation.current(), words);
-    log.answered(held);
-    return held;
+  private static String ofSeveralJobs(List<JobPolicy> found) {
+    return "%s and %s have the same check, so the plugin cannot tell them apart: give each check its own name"
+        .formatted(found.get(0).name().text(), found.get(1).name().text());
   }
 
   /** Lets the optimizer show a mistake with its job. Nothing waits for that. */

@@ -80,6 +80,11 @@ class WithoutPlanTest {
         }
 
         @Override
+        public boolean isUnread() {
+          return policies.isEmpty();
+        }
+
+        @Override
         public boolean isRemoved(JobPolicy policy, Moment at) {
           return removed && policy.equals(SHOP);
         }
@@ -270,6 +275,27 @@ class WithoutPlanTest {
             typo -> assertThat(typo).contains("did you mean service_level?"),
             value -> assertThat(value).contains("min = \"few\""),
             twins -> assertThat(twins).contains("prod/shop/web and staging/shop/web"));
+  }
+
+  @Test
+  void aCopyOfAJobGetsNoPlanButTheCountStillFollowsTheLoad() throws Exception {
+    lastPlan(false, 0);
+    policies = List.of(SHOP, policy("staging"));
+    load = OptionalDouble.of(60);
+
+    assertThat(evaluate().count()).isEqualTo(6);
+    assertThat(requests.getLast().config().misspelled()).isNotEmpty();
+  }
+
+  @Test
+  void theJobAndItsLimitsSurviveARestartWhileNomadCannotBeRead() throws Exception {
+    lastPlan(false, 0);
+    policies = List.of();
+    restart();
+    evaluate();
+
+    assertThat(requests.getLast().policy()).contains(SHOP);
+    assertThat(requests.getLast().config().limits()).isEqualTo(new Limits(2, 8));
   }
 
   @Test

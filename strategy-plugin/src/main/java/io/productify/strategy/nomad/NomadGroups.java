@@ -74,6 +74,11 @@ public final class NomadGroups implements TaskGroups {
   }
 
   @Override
+  public boolean isUnread() {
+    return policies.isUnread();
+  }
+
+  @Override
   public boolean isRemoved(JobPolicy policy, Moment now) {
     try {
       return policies.isRemoved(policy, now);

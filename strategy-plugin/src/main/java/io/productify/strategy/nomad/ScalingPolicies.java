@@ -56,6 +56,7 @@ final class ScalingPolicies {
   private Optional<Moment> listed = Optional.empty();
   private RetryPause listPause = RetryPause.NONE;
   private Optional<Failure> failure = Optional.empty();
+  private volatile boolean unread = true;
 
   /** An entry of the list. */
   private record Stub(String id, long modifyIndex, GroupName name) {
@@ -155,6 +156,7 @@ final class ScalingPolicies {
       listed = Optional.of(now);
       try {
         refresh(list(), now);
+        unread = false;
         failure = Optional.empty();
         listPause = RetryPause.NONE;
       } catch (Failure e) {
@@ -162,6 +164,10 @@ final class ScalingPolicies {
         listPause = listPause.after(now);
       }
     }
+  }
+
+  boolean isUnread() {
+    return unread;
   }
 
   /** Returns why the last list is missing. */

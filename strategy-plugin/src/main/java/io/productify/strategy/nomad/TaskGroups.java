@@ -23,6 +23,11 @@ public interface TaskGroups {
     return List.of();
   }
 
+  /** Tells whether Nomad has not yet listed its policies to this process. Never blocks. */
+  default boolean isUnread() {
+    return false;
+  }
+
   /**
    * Tells whether Nomad says that it no longer has a check, or its job. Blocks, and never fails.
    */
