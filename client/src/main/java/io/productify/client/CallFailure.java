@@ -43,6 +43,7 @@ public final class CallFailure extends Failure {
     TIMED_OUT,
     TLS,
     SERVER_ERROR,
+    /** The request has a mistake. */
     REFUSED,
     UNAUTHORIZED,
     UNUSABLE_ANSWER,
@@ -79,7 +80,12 @@ public final class CallFailure extends Failure {
     if (status == 401) {
       return new CallFailure(Kind.UNAUTHORIZED, "optimizer refused the token (401)");
     }
-    Kind kind = status >= 500 ? Kind.SERVER_ERROR : Kind.REFUSED;
+    Kind kind =
+        switch (status) {
+          case 400, 409, 422 -> Kind.REFUSED;
+          case 403 -> Kind.UNAUTHORIZED;
+          default -> status >= 500 ? Kind.SERVER_ERROR : Kind.UNUSABLE_ANSWER;
+        };
     String code = body.string("error");
     if (!CODE.matcher(code).matches() || code.isBlank()) {
       return new CallFailure(kind, "optimizer responded with " + status);

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The messages for errors below HTTP, with exceptions that the JDK's client really throws. */
@@ -58,5 +59,18 @@ class CallFailureTest {
   @MethodSource("notCut")
   void oneThatWasNotMadeOrSpeaksNoHttpWasNot(Throwable fault) {
     assertThat(CallFailure.of(fault).getMessage()).isEqualTo("optimizer unreachable");
+  }
+
+  /** The alert on fallbacks leaves out refusals, for which the optimizer has its own. */
+  @ParameterizedTest
+  @CsvSource({
+    "400, refused",
+    "422, refused",
+    "403, unauthorized",
+    "404, unusable_answer",
+    "502, server_error"
+  })
+  void onlyAMistakeInTheRequestIsARefusal(int status, String kind) {
+    assertThat(CallFailure.ofStatus(status, Json.parse("")).kind().label()).isEqualTo(kind);
   }
 }
