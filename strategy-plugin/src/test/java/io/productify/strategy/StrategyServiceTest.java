@@ -122,8 +122,8 @@ class StrategyServiceTest {
     assertThat(errors).isEmpty();
     for (String warning :
         List.of(
-            "cachesize is not a known key and has no effect (did you mean cache_size?)",
-            "mins is not a known key and has no effect",
+            "cachesize is not a known key (did you mean cache_size?)",
+            "mins is not a known key",
             "max is not set: ",
             "a missing max means no limit")) {
       assertThat(lines).filteredOn(line -> line.contains(warning)).hasSize(1);

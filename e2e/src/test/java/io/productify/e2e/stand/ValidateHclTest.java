@@ -71,7 +71,14 @@ class ValidateHclTest {
   void variablesFunctionsAndDynamicBlocksMeanWhatTheyMeanToNomad() {
     String job = scene.write("shop.nomad.hcl", JOB).toString();
 
-    assertThat(validate(0, List.of("--strict", "--var=freeze=2027-01-06T08:00:00Z", job)))
+    assertThat(
+            validate(
+                0,
+                List.of(
+                    "--strict",
+                    "--var=freeze=2027-01-06T08:00:00Z",
+                    "--var=of_another_job=1",
+                    job)))
         .contains("policies: 2, errors: 0, warnings: 0");
     assertThat(validate(1, List.of("--var=freeze=2027-01-06", job)))
         .contains(

@@ -60,6 +60,7 @@ public final class JobReader implements PolicyReader {
   public List<Policy> read(String document) {
     List<Policy> policies = new ArrayList<>();
     for (Scaling scaling : scalings(Json.parse(document))) {
+      int before = policies.size();
       eachBlock(
           scaling.policy.at("check"),
           (label, check) ->
@@ -70,8 +71,22 @@ public final class JobReader implements PolicyReader {
                       policies.add(policy(scaling, label, check, block));
                     }
                   }));
+      if (policies.size() == before) {
+        hiddenByATypo(scaling).ifPresent(policies::add);
+      }
     }
     return policies;
+  }
+
+  /** The policy of another strategy is not judged, unless a block's own name is mistyped. */
+  private static Optional<Policy> hiddenByATypo(Scaling scaling) {
+    List<String> mistakes = new ArrayList<>(unknown("policy", scaling.policy, OF_A_POLICY));
+    eachBlock(
+        scaling.policy.at("check"),
+        (_, check) -> mistakes.addAll(unknown("check", check, OF_A_CHECK)));
+    mistakes.removeIf(text -> !text.matches(".*did you mean (check|strategy)\\?.*"));
+    return Optional.of(Policy.withoutRequest(scaling.subject, mistakes))
+        .filter(_ -> !mistakes.isEmpty());
   }
 
   /** An agent may know the plugin under another name. */

@@ -102,7 +102,7 @@ final class ConfigBlock {
   String unknown(String key) {
     Set<String> known = new TreeSet<>(read);
     known.removeAll(values.keySet());
-    return key + " is not a known key and has no effect" + NearestName.hint(key, known);
+    return key + " is not a known key" + NearestName.hint(key, known);
   }
 
   /** Returns the duration if it lies in the range. */

@@ -86,7 +86,7 @@ class AgentConfigParserTest {
   @Test
   void warnsOfUnknownKeys() throws Exception {
     assertThat(parser.parse(Map.of("loglevel", "info")).warnings())
-        .containsExactly("loglevel is not a known key and has no effect (did you mean log_level?)");
+        .containsExactly("loglevel is not a known key (did you mean log_level?)");
   }
 
   @ParameterizedTest

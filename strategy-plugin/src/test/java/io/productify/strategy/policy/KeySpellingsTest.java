@@ -46,7 +46,7 @@ class KeySpellingsTest {
   void aMistypedKeyAndSecondsThatCountAsStepsAreNamed() throws InvalidConfigException {
     assertThat(check(Map.of("service_levle", "99", "startup_delay", "90")).warnings())
         .containsExactly(
-            "service_levle is not a known key and has no effect (did you mean service_level?)",
+            "service_levle is not a known key (did you mean service_level?)",
             "startup_delay = 90 counts steps, by default of 15 s each; for seconds write \"90s\"");
   }
 }

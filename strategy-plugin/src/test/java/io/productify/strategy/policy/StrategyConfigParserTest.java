@@ -264,8 +264,7 @@ class StrategyConfigParserTest {
   @Test
   void warnsOfUnknownKeys() throws Exception {
     assertThat(parser.parse(block(URL, "cachesize", "5")).warnings())
-        .containsExactly(
-            "cachesize is not a known key and has no effect (did you mean cache_size?)");
+        .containsExactly("cachesize is not a known key (did you mean cache_size?)");
   }
 
   private static AgentConfig agent(Map<String, String> block) throws InvalidConfigException {

@@ -40,6 +40,10 @@ record NomadParser(String program, List<String> options) {
           .at("/Job/TaskGroups/0/Tasks/0/Config");
     }
     List<String> arguments = new ArrayList<>(options);
+    if (!options.isEmpty()) {
+      // All files get the same variables, and each declares only some.
+      arguments.add("-hcl2-strict=false");
+    }
     arguments.add(file.map(path -> path.toAbsolutePath().toString()).orElse("-"));
     return run(arguments, file.isPresent() ? "" : text, 0);
   }

@@ -152,8 +152,8 @@ class ValidateTest {
       quoteCharacter = '`',
       textBlock =
           """
-          "service_level" | "service_levl" | service_levl is not a known key and has no effect (did you mean service_level?)
-          "load": "t      | "laod": "t     | laod is not a known key and has no effect (did you mean load?)
+          "service_level" | "service_levl" | service_levl is not a known key (did you mean service_level?)
+          "load": "t      | "laod": "t     | laod is not a known key (did you mean load?)
           99.9            | 999            | service_level must be
           99.9            | [99.9]         | service_level must be a text
           99.9            | 99.9, "pause_scale_down": "2027-01-06" | pause_scale_down has an end that cannot be read
@@ -188,6 +188,16 @@ class ValidateTest {
   void aMistakeInAComposeFileNamesItsService(String part, String mistake, String finding)
       throws IOException {
     assertError(COMPOSE, part, mistake, "service shop: " + finding);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"check, chek", "strategy, stratgy"})
+  void aMistypedBlockIsAMistake(String block, String typo) throws IOException {
+    assertError(
+        JOB,
+        '"' + block + '"',
+        '"' + typo + '"',
+        "job shop, group web: " + typo + " has no effect");
   }
 
   @Test
