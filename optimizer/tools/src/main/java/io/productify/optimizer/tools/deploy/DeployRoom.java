@@ -100,7 +100,7 @@ record DeployRoom(NomadPolicies nomad, String namespace, String job, Clock clock
           "an update stops all replicas of %s at once: set its max_parallel to at least 1"
               .formatted(group.path("Name").asText()));
     }
-    int serving = count == 0 ? 0 : serving(count, status.path("Events"));
+    int serving = count == 0 ? 0 : serving(count, status.path("Events"), clock.instant());
     // The canaries of a blue/green deployment replace all replicas before one stops.
     int takenOut = serving == 0 || group.at("/Update/Canary").asInt() >= count ? 0 : parallel;
     int max = group.at("/Scaling/Max").asInt(Integer.MAX_VALUE);
@@ -108,16 +108,18 @@ record DeployRoom(NomadPolicies nomad, String namespace, String job, Clock clock
   }
 
   /** Returns the count before recent scale-downs, and without the room of an earlier run. */
-  private int serving(int count, JsonNode newestFirst) {
-    Instant since = clock.instant().minus(UNPROVEN);
+  static int serving(int count, JsonNode newestFirst, Instant now) {
+    Instant since = now.minus(UNPROVEN);
     int serving = 0;
     int level = count;
     for (JsonNode event : newestFirst) {
-      if (Instant.EPOCH.plusNanos(event.path("Time").asLong()).isBefore(since)) {
-        break;
-      }
-      if (event.path("Meta").has(SERVING)) {
+      boolean old = Instant.EPOCH.plusNanos(event.path("Time").asLong()).isBefore(since);
+      // The room of an old run that no plan has removed is needed by now.
+      if (event.path("Meta").has(SERVING) && (!old || level > count)) {
         return Math.max(serving, event.path("Meta").path(SERVING).asInt());
+      }
+      if (old && event.hasNonNull("Count")) {
+        break;
       }
       if (event.hasNonNull("Count")) {
         serving = Math.max(serving, level);

@@ -77,7 +77,9 @@ public final class PrepareDeploy extends Tool {
         return 0;
       }
       List<String> groups = group == null ? room.scaledGroups() : List.of(group);
-      require(!groups.isEmpty(), "no group has a scaling block: name the scaled one in --group");
+      if (groups.isEmpty()) {
+        warn("no group has an enabled scaling block, so nothing is added: name one in --group");
+      }
       groups.forEach(name -> report(name, room.make(name, hold)));
       return 0;
     }
