@@ -20,9 +20,14 @@ final class UnchangedDecisions {
 
   private static final long KEPT_EVERY_MILLIS = Duration.ofHours(1).toMillis();
 
+  /** The console draws failures only across short gaps. */
+  private static final long FAILING_EVERY_MILLIS = Duration.ofMinutes(10).toMillis();
+
+  private static final double NOTABLE_FAILED_SHARE = 0.01;
+
   private static final String NEXT =
       """
-      select id, at_millis, task_group, app, task, engine, mode, current_replicas, planned, fallback, error, outcome_error, marks, case when engine = 'none' then reason end as event
+      select id, at_millis, task_group, app, task, engine, mode, current_replicas, planned, fallback, error, outcome_error, marks, failed_share, case when engine = 'none' then reason end as event
       from decisions where at_millis >= ? and at_millis < ? and (at_millis, id) > (?, ?) order by at_millis, id limit ?
       """;
 
@@ -88,9 +93,12 @@ final class UnchangedDecisions {
         List.of(row.getString("task_group"), row.getString("app"), row.getString("task"));
     String planned = Cells.optionalText(row, "planned").orElse("").split(",", 2)[0];
     int current = row.getInt("current_replicas");
+    boolean failing = row.getDouble("failed_share") >= NOTABLE_FAILED_SHARE;
+
     List<@Nullable Object> result =
         Arrays.asList(
             planned,
+            failing,
             row.getString("engine"),
             row.getString("mode"),
             row.getBoolean("fallback"),
@@ -102,7 +110,8 @@ final class UnchangedDecisions {
         && before.result().equals(result)
         && (current == before.current() || planned.equals(Integer.toString(current)))
         && row.getString("outcome_error") == null
-        && afterMillis - before.keptMillis() < KEPT_EVERY_MILLIS) {
+        && afterMillis - before.keptMillis()
+            < (failing ? FAILING_EVERY_MILLIS : KEPT_EVERY_MILLIS)) {
       previous.put(target, new Previous(result, current, before.keptMillis()));
       return true;
     }

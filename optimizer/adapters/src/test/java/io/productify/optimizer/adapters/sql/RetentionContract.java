@@ -117,7 +117,7 @@ abstract class RetentionContract {
   }
 
   @Test
-  void aDecisionIsKeptForItsPlanItsCountItsErrorItsOutcomeOrItsHour() {
+  void aDecisionIsKeptForItsPlanItsCountItsErrorItsOutcomeOrItsAge() {
     ScalingTarget blog = ScalingTarget.of("web", "blog", "server");
     List<DecisionSummary> decisions =
         List.of(
@@ -131,8 +131,8 @@ abstract class RetentionContract {
             Decisions.failed(7),
             Decisions.planned(8, 5),
             Decisions.planned(9, 5),
-            Decisions.planned(HOUR + 8, 5),
-            Decisions.planned(HOUR + 9, 5));
+            Decisions.planned(608, 5),
+            Decisions.planned(609, 5));
     write(decisions.size(), decisions::get);
     store.write(
         List.of(Row.of(Decisions.id(9), new DecisionSummary.Outcome(3, 5, 4, "no room"))),
@@ -144,8 +144,17 @@ abstract class RetentionContract {
         store.transaction(connection -> unchanged.thin(connection, millis(DAY), 2));
       }
 
-      assertThat(keptSeconds()).containsExactly(0, 1, 4, 6, 8, 9, HOUR + 9);
+      assertThat(keptSeconds()).containsExactly(0, 1, 4, 6, 8, 9, 609);
     }
+  }
+
+  @Test
+  void aSteadyCountKeepsADecisionAnHourAndDuringAnOutageEachTenMinutes() {
+    write(100, minute -> Decisions.afterFailures(60 * minute, minute >= 5 && minute < 30 ? 1 : 0));
+
+    store.transaction(connection -> new UnchangedDecisions(10).thin(connection, millis(DAY), 100));
+
+    assertThat(keptSeconds()).containsExactly(0, 300, 900, 1500, 1800, 5400);
   }
 
   @Test

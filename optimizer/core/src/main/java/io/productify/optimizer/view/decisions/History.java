@@ -29,6 +29,9 @@ public final class History {
   /** Nothing is known of a longer time between two decisions. */
   private static final int LONGEST_GAP_SECONDS = 900;
 
+  /** A full log keeps one of the unchanged decisions of an hour. */
+  private static final int THINNED_GAP_SECONDS = 3600 + LONGEST_GAP_SECONDS;
+
   private final TimeGrid grid;
   private final Means load;
   private final Means replicas;
@@ -129,7 +132,11 @@ public final class History {
         failed.add(step, around.failedShare(), seconds * (rate > 0 ? rate : 1));
       }
     }
-    open.forEach(kind -> mark(kind, previous, since == previous ? now : previous));
+    boolean thinned = now - previous <= THINNED_GAP_SECONDS;
+    for (String kind : open) {
+      boolean lasted = since == previous || (thinned && around.marks().contains(kind));
+      mark(kind, previous, lasted ? now : previous);
+    }
     open = around.marks();
     open.forEach(kind -> mark(kind, now, now));
     previous = now;

@@ -103,15 +103,39 @@ public final class Decisions {
 
   /** Returns a decision that was made for another count of running replicas. */
   public static DecisionSummary running(int current, DecisionSummary made) {
-    return changed(made, new PlanRequest.Counts(current, 0, made.counts().limits()), made.reason());
+    return changed(
+        made,
+        new PlanRequest.Counts(current, 0, made.counts().limits()),
+        made.answer(),
+        made.reason());
   }
 
   public static DecisionSummary withReason(String reason, DecisionSummary made) {
-    return changed(made, made.counts(), reason);
+    return changed(made, made.counts(), made.answer(), reason);
+  }
+
+  /** Returns a decision before which a share of the requests has failed. */
+  public static DecisionSummary afterFailures(int n, double share) {
+    DecisionSummary made = planned(n, 3);
+    DecisionSummary.Answer answer =
+        new DecisionSummary.Answer(
+            15,
+            List.of(3),
+            List.of(3),
+            false,
+            List.of(),
+            List.of(),
+            Optional.empty(),
+            "",
+            new Circumstances(share, List.of()));
+    return changed(made, made.counts(), Optional.of(answer), made.reason());
   }
 
   private static DecisionSummary changed(
-      DecisionSummary made, PlanRequest.Counts counts, String reason) {
+      DecisionSummary made,
+      PlanRequest.Counts counts,
+      Optional<DecisionSummary.Answer> answer,
+      String reason) {
     return new DecisionSummary(
         made.stamp(),
         made.target(),
@@ -119,7 +143,7 @@ public final class Decisions {
         counts,
         made.askedBefore(),
         made.method(),
-        made.answer(),
+        answer,
         made.load(),
         made.triggers(),
         reason,

@@ -106,6 +106,15 @@ class HistoryTest {
   }
 
   @Test
+  void aPauseLastsThroughTheHoursOfAThinnedLog() {
+    decide(60, USUAL, 0, "pause");
+    decide(3675, USUAL, 0, "pause");
+
+    assertThat(read(Duration.ofHours(2)).marks())
+        .containsExactly(new History.Mark("pause", NOON + 60, NOON + 3675));
+  }
+
+  @Test
   void aNewCauseBeginsAPeriodAndNewFiguresDoNot() {
     decide(0, "Keeping 3 replicas: the plan was late. No action unless it repeats", 0);
     decide(10, "Keeping 3 replicas: that is the maximum, and the load needs 5. Raise it", 0);
