@@ -39,6 +39,7 @@ class InsideConsoleTest {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "console-inside")) {
       PrometheusServer prometheus =
           PrometheusServer.start(scene, "prometheus", FreePorts.next(), Duration.ofSeconds(15));
+      writeAnEarlierOutage(prometheus);
       write(prometheus, "roomy", 0.02, false);
       write(prometheus, "pooled", 0.2, true);
       write(prometheus, "crowded", 0.5, true);
@@ -65,6 +66,7 @@ class InsideConsoleTest {
 
       aConfiguredCapacityIsNotShownAsServed(optimizer, browser);
       aMistypedLoadIsNoMissingSlo(optimizer, browser);
+      aMissedWeekIsNoFullBudget(optimizer, browser);
       // No overview has read the week of this one.
       browser.open("about:blank", 1280, 900);
       assertThat(ask(optimizer, "traefik:unread", 2)).isEqualTo(200);
@@ -101,9 +103,9 @@ class InsideConsoleTest {
     assertThat(ask(optimizer, "traefik:blog", 2)).isEqualTo(200);
     for (String app : List.of("shop", "blog")) {
       open("proxied/" + app, optimizer, browser);
-      assertThat(browser.text("#capacity"))
-          .contains("What one replica serves")
-          .doesNotContain("Learned", "were served well");
+      assertThat(browser.text("#capacity")).contains("What one replica serves");
+      assertThat(browser.text("main"))
+          .doesNotContain("Learned", "(learned", "were served well", "has served");
     }
   }
 
@@ -124,6 +126,33 @@ class InsideConsoleTest {
     browser.awaitText("tr:has(a[href*=unread])", "the last week cannot be read");
     open("proxied/unread", optimizer, browser);
     browser.awaitText("#answers", "The last week cannot be read");
+    assertThat(browser.text("#budget")).contains("Not known").doesNotContain("left");
+  }
+
+  private static void aMissedWeekIsNoFullBudget(OptimizerService optimizer, Browser browser)
+      throws IOException {
+    assertThat(ask(optimizer, "traefik:failed", 2)).isEqualTo(200);
+
+    open("proxied/failed", optimizer, browser);
+
+    browser.awaitText("#answers", "Not in the last week");
+    assertThat(browser.text("#budget")).contains("Used up", "In the last week");
+    browser.picture("missed-week");
+  }
+
+  /** Prometheus takes samples of hours ago only before it has newer ones. */
+  private static void writeAnEarlierOutage(PrometheusServer prometheus) throws Exception {
+    SampleWriter writer = new SampleWriter(prometheus.address());
+    long first = Instant.now().getEpochSecond() - 14_400;
+    for (int code : List.of(200, 500)) {
+      String labels = "service=failed,code=%d,protocol=http,job=traefik,instance=a".formatted(code);
+      SampleWriter.Series series = writer.series("traefik_service_requests_total", labels);
+      for (int second = 0; second < 15_600; second += 15) {
+        series.add(
+            first + second, 100.0 * (code == 200 ? second : Math.clamp(second - 3600, 0, 3600)));
+      }
+    }
+    writer.write();
   }
 
   private static void writeProxied(PrometheusServer prometheus) throws Exception {

@@ -42,7 +42,6 @@ export function show(newest) {
     ${words.hasForecast(summary) && summary.requests_per_second_per_replica ? html`<dl>${words.why(page).map(figure)}</dl>` : ''}
     <section id="reason" class="quiet"><h3>The newest decision</h3>${words.details(page.reason_details)}</section>`);
   render('capacity', page.advice ? html`${replicaCard(page)}${capacity.advice(page.advice)}` : replicaCard(page));
-  render('budget', html`<h2>Error budget</h2>${budget(page)}`);
   render('compared', html`<h2>Is it worth it?</h2>${page.queue ? queue.compared : page.model ? model.compared : compared(page)}`);
   render('accuracy', html`<h2>How good are the forecasts?</h2>${accuracy()}`);
   element('picture').hidden = !summary.past;
@@ -57,6 +56,7 @@ export function show(newest) {
 function showEvidence() {
   const read = week.follow(page.summary, showEvidence);
   render('answers', words.answers(page, read).map(figure));
+  render('budget', html`<h2>Error budget</h2>${budget(page, read)}`);
   render('week', week.card(read, page.summary.service_level?.promised));
 }
 
@@ -73,7 +73,18 @@ function replicaCard(shown) {
   return shown.queue ? queue.card(shown) : capacity.card(shown.capacity, shown.summary.service_level?.promised, shown.timed);
 }
 
-function budget({ summary: { service_level: promise }, unserved_by_day: days, planned_at: planned, rate_limited: limited, blind_spots: blind }) {
+function budgetLeft(promise, { week: last, problem }) {
+  const left = promise.error_budget_left;
+  if (words.brokenLastWeek(promise, last)) {
+    return html`<p class="value">Used up</p>${bar(0, 'warn')}<p>In the last week, ${level(last.good)} were good.</p>`;
+  }
+  if (left > 0 && problem && !words.isWhole(promise)) {
+    return html`<p class="value">Not known</p><p>The last week cannot be read.</p>`;
+  }
+  return html`<p class="value">${left > 0 ? `${percent(left)} left` : 'Used up'}</p>${bar(left, left < 0.25 ? 'warn' : 'good')}`;
+}
+
+function budget({ summary: { service_level: promise }, unserved_by_day: days, planned_at: planned, rate_limited: limited, blind_spots: blind }, read) {
   if (!promise && !words.hasNoSlo(page)) {
     return html`<p class="value">Not known</p><p>${words.NO_LOAD}</p>`;
   }
@@ -83,7 +94,6 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
   if (promise.served === undefined) {
     return html`<p class="value">Not known</p><p>${promise.replicas_look_full ? words.LOOKS_FULL : words.whyUnknown()}</p>`;
   }
-  const left = promise.error_budget_left;
   const allowed = 1 - promise.promised / 100;
   const top = Math.max(allowed, ...days);
   const columns = days.map((share, i) => {
@@ -95,7 +105,7 @@ function budget({ summary: { service_level: promise }, unserved_by_day: days, pl
       <title>${name}: ${share === null ? 'not known' : `${percent(share)} not served`}</title></rect>
       <text x="${place(0.5)}" y="112" text-anchor="middle">${days.length <= 7 || i % 7 === 3 ? name : ''}</text>`;
   });
-  return html`<p class="value">${left > 0 ? `${percent(left)} left` : 'Used up'}</p>${bar(left, left < 0.25 ? 'warn' : 'good')}
+  return html`${budgetLeft(promise, read)}
     <p>The SLO is that ${level(promise.promised)} of the ${page.model ? 'first tokens come on time' : WORDS[unit].promise} over ${counted(promise.window_days, 'day')}. In ${words.covered(promise)}: ${words.served(promise)}.</p>
     <svg class="plot" width="100%" height="116">${columns}<line class="event" x2="100%" y1="${94 - 90 * allowed / top}" y2="${94 - 90 * allowed / top}"/></svg>
     <p class="quiet">Not served, by day (UTC). The line is the SLO.</p>

@@ -1,7 +1,7 @@
 // In assist mode: who holds the count, and what the settings of the HPA cost.
 // @ts-check
 
-import { figure, html, number } from './format.js';
+import { figure, html, inZone, number, seconds } from './format.js';
 
 /** @typedef {{ setting: string, value: number, advised?: number, replica_hours: number, since: string }} Surplus */
 /** @typedef {{ min_replicas: number, held_by?: 'plan' | 'minimum' | 'target', surplus: Surplus[] }} Assist */
@@ -17,7 +17,7 @@ const HOLDERS = {
  * @returns {[string, string, string, string]}
  */
 function cost({ setting, value, advised, replica_hours: hours, since }) {
-  const began = new Date(since).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
+  const began = inZone(seconds(since), { dateStyle: 'medium', timeStyle: 'short' });
   const advice = advised === undefined ? 'no higher one is advised' : `${advised} would free them`;
   return [`The ${setting} (${value}) has cost`, `${number(hours)} replica-hours`, `since ${began}; ${advice}`, ''];
 }

@@ -8,7 +8,7 @@ import { clock, dayAndClock, html, number, percent, rate, seconds } from './form
  * @typedef {{ at: string, before: number, release: boolean }} Drop
  * @typedef {{ since: string, proven_requests_per_second: number, seen: boolean, concurrency_limit: number, unloaded_ms: number, knee_ms: number }} Evidence
  * @typedef {{ name: string, limit: number, utilization: number, target: number, stated: boolean }} Resource
- * @typedef {{ requests_per_second: number, basis: keyof typeof BASIS, probed: boolean, resource?: Resource, evidence: Evidence, drop?: Drop, points: Point[] }} Capacity
+ * @typedef {{ requests_per_second: number, basis: keyof typeof BASIS, estimated: boolean, probed: boolean, resource?: Resource, evidence: Evidence, drop?: Drop, points: Point[] }} Capacity
  */
 
 const BASIS = {
@@ -19,7 +19,7 @@ const BASIS = {
   limit: 'Learned. At higher rates requests have waited or failed.',
 };
 
-const ASSUMED = 'An estimate from the history, the first load or an overload. No replica has been seen to serve that rate since.';
+const ASSUMED = 'An estimate. No replica has been measured at that rate yet.';
 
 const TOP = 12;
 const BOTTOM = 112;
@@ -74,11 +74,10 @@ export function card(capacity, promised, timed) {
   if (!capacity) {
     return '';
   }
-  const { drop, evidence, points } = capacity;
+  const { drop, estimated, evidence, points } = capacity;
   const allowed = 1 - promised / 100;
   const { seen } = evidence;
-  const assumed = capacity.basis === 'lower_bound' && !seen;
-  const estimated = assumed || (capacity.basis !== 'typed' && capacity.basis !== 'measured' && capacity.requests_per_second > evidence.proven_requests_per_second);
+  const assumed = capacity.basis === 'lower_bound' && estimated;
   const height = (/** @type {number} */ share) => 1 - Math.log(Math.max(LEAST_SHARE, share)) / Math.log(LEAST_SHARE);
   // Far slower responses stay at the top, so that the bend remains visible.
   const top = Math.min(2 * evidence.knee_ms, Math.max(1.2 * evidence.knee_ms, ...points.map((point) => point.response_ms ?? 0)));

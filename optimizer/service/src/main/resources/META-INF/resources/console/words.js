@@ -69,9 +69,10 @@ export const failing = () => (unit === 'items' ? 'of the items were late' : 'of 
 function decisive({ ahead, replicas }) {
   const first = (seconds(replicas.next_at) - seconds(ahead.from)) / ahead.step_seconds;
   const later = ahead.load.slice(first);
-  const step = replicas.next > replicas.now ? first + later.indexOf(Math.max(...later)) : first;
-  const needed = replicas.next < replicas.now ? ahead.needed[step] : mostNeeded({ ahead });
-  return { at: seconds(ahead.from) + (step + 1) * ahead.step_seconds, load: ahead.load[step], high: ahead.high[step], needed };
+  const peak = replicas.next > replicas.now ? first + later.indexOf(Math.max(...later)) : first;
+  const most = mostNeeded({ ahead });
+  const step = replicas.next < replicas.now || ahead.needed[peak] === most ? peak : ahead.needed.indexOf(most);
+  return { at: seconds(ahead.from) + (step + 1) * ahead.step_seconds, load: ahead.load[step], high: ahead.high[step], needed: ahead.needed[step] };
 }
 
 /** The last sentence of a short reason, which says whether to act; none if all is in order. */
@@ -87,7 +88,8 @@ function situation({ summary, queue, measured_at: measured, short_reason: brief,
   const { trouble, status, replicas: { now, next, next_at: at, max } } = summary;
   const running = counted(now, 'replica');
   if (trouble === 'at_max' && mostNeeded(summary) > max) {
-    return `${running} running, ${mostNeeded(summary)} needed: the maximum is ${max}.`;
+    const { at: by, needed } = decisive(summary);
+    return `${running} running, ${needed} needed${needed > summary.ahead.needed[0] ? ` by ${clock(by)}` : ''}: the maximum is ${max}.`;
   }
   if (trouble === 'metrics_missing' && measured) {
     return `Holding ${running}: the load has not been measured since ${clock(seconds(measured))}.`;
@@ -289,7 +291,9 @@ function limits(page, effect) {
   if (!knowsItsMaximum(page)) {
     return ['Your limits', 'Not known', `${min > 0 ? `at least ${min}; ` : ''}the request has no maximum`];
   }
-  return ['Your limits', max ? `${min} to ${max}` : `${min} or more`, effect];
+  const range = (least, most) => (most ? `${least} to ${most}` : `${least} or more`);
+  const asked = range(page.request?.min_replicas ?? min, page.request?.max_replicas ?? max);
+  return ['Your limits', range(min, max), asked === range(min, max) ? effect : `${effect}; they apply now in place of ${asked}`];
 }
 
 /** The way from the load to the count. */

@@ -319,7 +319,7 @@ public final class ShortReason {
         .capacity()
         .filter(learned -> learned.basis() != Capacity.Basis.TYPED)
         .map(learned ->
-            learned.isProven()
+            !learned.isEstimate()
                 ? named(
                     Cause.SERVED,
                     loadNow(),

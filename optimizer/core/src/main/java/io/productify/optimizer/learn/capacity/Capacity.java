@@ -39,9 +39,16 @@ public record Capacity(
         .anyMatch(point -> NEAR * point.requestsPerSecond() >= evidence.provenRate());
   }
 
-  /** Tells whether a replica gets no more than about the proven rate. */
-  public boolean isProven() {
-    return requestsPerSecond <= NEAR * evidence.provenRate();
+  /**
+   * Tells whether it rests neither on a setting, nor on a resource, nor on a rate that was seen.
+   */
+  public boolean isEstimate() {
+    return switch (basis) {
+      case TYPED, MEASURED -> false;
+      case GUESS -> true;
+      case LOWER_BOUND -> requestsPerSecond > NEAR * evidence.provenRate() || !wasSeen();
+      case LIMIT -> requestsPerSecond > NEAR * evidence.provenRate();
+    };
   }
 
   /** Tells whether nothing has shown that a replica serves no more. */

@@ -204,9 +204,7 @@ public final class RequestReason {
       case MEASURED -> measured(capacity);
       case GUESS -> " (a guess, until replicas have served well for two minutes)";
       case LOWER_BOUND ->
-          (capacity.wasSeen() && capacity.isProven() ? " (learned" : " (estimated")
-              + ", and may be more: "
-              + figures;
+          (capacity.isEstimate() ? " (estimated" : " (learned") + ", and may be more: " + figures;
       case LIMIT -> " (learned at the knee: " + figures;
     };
   }

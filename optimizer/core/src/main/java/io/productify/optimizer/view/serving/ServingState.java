@@ -67,14 +67,19 @@ public record ServingState(
     return load.flatMap(DecisionSummary::slo);
   }
 
-  /** Until its own share covers the window, the last week counts too. */
   public boolean breaksItsPromise() {
+    return slo().filter(slo -> slo.budgetLeft() < 0).isPresent() || missedLastWeek().isPresent();
+  }
+
+  /** Returns the good share of a last week below the SLO, until its own share covers the window. */
+  public OptionalDouble missedLastWeek() {
     return slo()
-        .filter(slo ->
-            slo.budgetLeft() < 0
-                || (slo.coveredSeconds() < Duration.ofDays(slo.windowDays()).toSeconds()
-                    && goodLastWeek.orElse(100) < slo.serviceLevel()))
-        .isPresent();
+            .filter(slo ->
+                slo.coveredSeconds() < Duration.ofDays(slo.windowDays()).toSeconds()
+                    && goodLastWeek.orElse(100) < slo.serviceLevel())
+            .isPresent()
+        ? goodLastWeek
+        : OptionalDouble.empty();
   }
 
   /** Returns the time by which the next request must come. A slow caller gets more time. */

@@ -113,7 +113,11 @@ public record ApplicationsResponse(
     static Served of(ServingState state, Timeline.Totals day) {
       return state
           .slo()
-          .map(slo -> new Served(slo.windowRequests(), slo.served(), slo.measured().isPresent()))
+          .map(slo ->
+              new Served(
+                  slo.windowRequests(),
+                  state.missedLastWeek().orElse(slo.served()),
+                  slo.measured().isPresent()))
           .orElseGet(
               () -> new Served(day.requests(), 100 * (1 - day.missed() / day.requests()), false));
     }

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param basis typed: no harm up to the typed capacity; measured: the utilization of a resource
  *     allows no more; guess: no replica has served well yet; lower_bound: no harm yet; limit:
  *     higher rates did harm
+ * @param estimated whether no replica has been seen to serve it, and neither a setting nor a
+ *     resource gives it
  * @param probed whether an overload would show, so that scale-down tests may approach a stated
  *     limit
  * @param resource the one that sets the capacity, or else would fill first; missing if none with a
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public record CapacityBody(
     double requestsPerSecond,
     @Schema(enumeration = {"typed", "measured", "guess", "lower_bound", "limit"}) String basis,
+    boolean estimated,
     boolean probed,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ResourceBody resource,
     EvidenceBody evidence,
@@ -105,6 +108,7 @@ public record CapacityBody(
     return new CapacityBody(
         capacity.requestsPerSecond(),
         capacity.basis().label(),
+        capacity.isEstimate(),
         capacity.probed(),
         capacity.resource().map(resource -> ResourceBody.of(resource, capacity)).orElse(null),
         EvidenceBody.of(capacity),

@@ -350,7 +350,7 @@ record ReportWords(FleetReport report) {
     if (service.verdict() == Verdict.NOT_BOUND_BY_CPU) {
       return otherBottleneck(service, past);
     }
-    double saved = planned.savedHoursPerWeek();
+    double saved = service.verdict() == Verdict.SERVES_LESS ? 0 : planned.savedHoursPerWeek();
     String result =
         saved == 0
             ? "no saving is proven"
@@ -427,6 +427,7 @@ record ReportWords(FleetReport report) {
     inside(service)
         .ifPresent(one -> facts.put("Overload", "this load cannot see one. " + one.advice()));
     Optional.ofNullable(service.planned())
+        .filter(_ -> service.verdict() != Verdict.SERVES_LESS)
         .ifPresent(planned -> facts.put("Likely saving", likelySaving(planned)));
     advice(service).ifPresent(text -> facts.put("Limit to state", text));
     if (past.slowdown() > 1) {
