@@ -16,7 +16,7 @@ public enum Cause {
   ESTIMATED(
       "the load is %s, and a replica is estimated to serve %s",
       "",
-      "No replica has served that rate yet. It follows from a stated limit, or the replicas are nearly idle.",
+      "No replica has been measured at that rate yet. It follows from the history or a stated limit, or the replicas are nearly idle.",
       "117 requests/s",
       "40"),
   GUESSED(
