@@ -38,6 +38,7 @@ class ConsoleTroubleTest {
     browser.picture("nothing-yet");
     manyApplicationsComeInPages();
     namesAreNeverMarkup();
+    theCostOfAnHpaHasTheTimeZoneOfItsPage();
     anObservedApplicationHasBothCountsAndTheirHours();
     aNewCauseGetsALineAndAPauseKeepsTheAdvice();
     aRefusedPolicyIsShown();
@@ -89,6 +90,27 @@ class ConsoleTroubleTest {
     browser.find("#decisions summary").click();
     browser.awaitText("#decisions", MARKUP);
     assertThat(browser.all("main img, main script")).isEmpty();
+  }
+
+  private void theCostOfAnHpaHasTheTimeZoneOfItsPage() {
+    ObjectNode request = ConsoleStage.request("web", "diurnal", 2);
+    request
+        .putObject("assist")
+        .put("min_replicas", 2)
+        .putArray("surplus")
+        .addObject()
+        .put("setting", "minimum")
+        .put("value", 2)
+        .put("replica_hours", 40)
+        .put("since", "2026-01-12T12:00:00Z");
+    stage.clock.advance(ConsoleStage.STEP);
+    stage.ask(request);
+
+    browser.zone("America/New_York");
+    browser.reload();
+
+    browser.awaitText("#observation", "since 12 Jan 2026, 12:00");
+    browser.zone("");
   }
 
   private void anObservedApplicationHasBothCountsAndTheirHours() {
