@@ -138,6 +138,10 @@ class InsideConsoleTest {
     browser.awaitText("#answers", "Not in the last week");
     assertThat(browser.text("#budget")).contains("Used up", "In the last week");
     browser.picture("missed-week");
+
+    open("", optimizer, browser);
+    browser.awaitText("tr:has(a[href*=failed])", "good in the last week");
+    assertThat(browser.text("main")).contains("1 error budget used up");
   }
 
   /** Prometheus takes samples of hours ago only before it has newer ones. */
