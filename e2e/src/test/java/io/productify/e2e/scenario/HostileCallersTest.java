@@ -38,18 +38,21 @@ class HostileCallersTest {
   @BeforeAll
   static void start() {
     scene = new Scene(Parts.fromSystemProperties(), "hostile-callers");
-    optimizer =
-        OptimizerService.start(
-            scene,
-            "",
-            Map.of(
-                "OPTIMIZER_ONLY_TEST_DATA",
-                "true",
-                // On a busy machine, Vert.x would add the lines of a stack trace to the log.
-                "QUARKUS_VERTX_WARNING_EXCEPTION_TIME",
-                "1H",
-                "OPTIMIZER_TOKEN_FILE",
-                scene.write(TOKEN_FILE, TOKEN).toString()));
+    optimizer = startIn(scene);
+  }
+
+  private static OptimizerService startIn(Scene place) {
+    return OptimizerService.start(
+        place,
+        "",
+        Map.of(
+            "OPTIMIZER_ONLY_TEST_DATA",
+            "true",
+            // On a busy machine, Vert.x would add the lines of a stack trace to the log.
+            "QUARKUS_VERTX_WARNING_EXCEPTION_TIME",
+            "1H",
+            "OPTIMIZER_TOKEN_FILE",
+            place.write(TOKEN_FILE, TOKEN).toString()));
   }
 
   @AfterAll
@@ -99,12 +102,25 @@ class HostileCallersTest {
 
   /**
    * Schemathesis makes requests of the OpenAPI document, right and wrong ones, and compares every
-   * answer with it. All of its checks are on, for every route.
+   * answer with it. All of its checks are on, for every route. The commands have their own test.
    */
   @Test
   @Tag("real-schemathesis")
   void everyAnswerIsAsTheOpenApiDocumentSays() throws IOException {
     assertThat(optimize("")).isEqualTo(200);
+    compareWithTheDocument(scene, optimizer, "--exclude-path=/commands");
+  }
+
+  /** A command changes the answer to a wrong policy, so no other test may meet these. */
+  @Test
+  @Tag("real-schemathesis")
+  void everyAnswerToACommandIsAsTheOpenApiDocumentSays() {
+    try (Scene own = new Scene(Parts.fromSystemProperties(), "hostile-commands")) {
+      compareWithTheDocument(own, startIn(own), "--include-path=/commands");
+    }
+  }
+
+  private static void compareWithTheDocument(Scene scene, OptimizerService optimizer, String routes) {
     String program = scene.parts().installed("schemathesis/bin/schemathesis").toString();
     Path hooks = scene.parts().home().resolve("e2e/src/test/resources/schemathesis/hooks.py");
     ChildProcess requests =
@@ -115,6 +131,7 @@ class HostileCallersTest {
                 "run",
                 optimizer.address() + "/openapi?format=json",
                 "--header=Authorization: Bearer " + TOKEN,
+                routes,
                 "--checks=all",
                 "--mode=all",
                 "--request-timeout=" + Await.LIMIT.toSeconds(),
@@ -127,7 +144,7 @@ class HostileCallersTest {
                 "--no-color"),
             Map.of("SCHEMATHESIS_HOOKS", hooks.toString()));
     assertThat(requests.awaitExit()).as(() -> requests.log().tail(200)).hasValue(0);
-    requests.awaitLine(0, "[1-9]\\d\\d+ passed");
+    requests.awaitLine(0, "[1-9]\\d+ generated");
     assertThat(optimizer.process().log().lines())
         .allMatch(line -> LOG_LINE.matcher(line).matches());
     RealParts.ran("schemathesis", program, "--version");

@@ -99,7 +99,11 @@ public final class OptimizeResource {
       description =
           "The load cannot be read, the capacity of a replica is unknown, or there are too many"
               + " requests.")
-  @APIResponse(responseCode = "200", description = "The counts to serve, one for each step.")
+  @APIResponse(
+      responseCode = "200",
+      description =
+          "The counts to serve, one for each step. While a command forbids scale-ups, a wrong"
+              + " policy gets the current count in place of 422.")
   public Uni<RestResponse<OptimizeResponse>> optimize(
       byte[] body, @Context UriInfo asked, @Context HttpHeaders headers) {
     long arrivedNanos = planner.nanoTime();
