@@ -173,6 +173,12 @@ record Baseline(
     return withHarmSeconds(harmSeconds + 2 * Knee.LASTING_SECONDS / 3.0);
   }
 
+  /** Returns it as if slow responses were known to pass by themselves. */
+  Baseline expectingSpikes() {
+    Noise expected = new Noise(noise.spread(), HIGHEST_SPIKE, noise.burst());
+    return new Baseline(unloaded, drift, hours, expected, epochSecond, harmSeconds, fasterSeconds);
+  }
+
   Baseline withoutSpikes() {
     return new Baseline(
         unloaded,

@@ -487,8 +487,10 @@ public final class CapacityLearner {
    * slight shortage looks the same.
    */
   private double afterHarm(Sample harm, double lost, Conditions conditions) {
-    boolean noise = model.classify(harm, conditions) == Baseline.Signal.NOISE;
-
+    boolean noise =
+        probe.replicas() == 0
+            ? model.isNoise(harm, conditions)
+            : model.classify(harm, conditions) == Baseline.Signal.NOISE;
     model =
         model.with(
             model

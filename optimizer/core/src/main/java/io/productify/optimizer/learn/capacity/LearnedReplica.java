@@ -164,6 +164,13 @@ record LearnedReplica(
     return with(provenRate().lowered(Math.min(1, rate / proven()), now()));
   }
 
+  /** Ends what was proven at longer response times than some, because those hold workers. */
+  LearnedReplica slowerThan(double seconds) {
+    ReplicaLoad load = provenRate().load();
+    return with(track, stated.withSeconds(Math.min(stated.seconds(), seconds)))
+        .with(provenRate().with(load.withSeconds(Math.min(load.seconds(), seconds))));
+  }
+
   /** Tells whether a resource is measured, and no other limit is suspected. */
   boolean trustsUtilization(Conditions conditions) {
     return conditions.measured().limiting().isPresent() && !failures().suggestAHiddenLimit();
@@ -256,7 +263,10 @@ record LearnedReplica(
             : stated.rate() > 0 && hasServed()
                 ? stated.times(typed / stated.rate())
                 : ReplicaLoad.of(typed, request).withSeconds(Math.max(seconds(), proven.seconds()));
-    double kept = isNearAResource(conditions) && !limit().isKnown() ? seconds() : 0;
+    double kept =
+        isNearAResource(conditions) && !limit().isKnown() && !failures().timeMatters()
+            ? seconds()
+            : 0;
     Work slowest =
         near.withResponseSeconds(
             baseline.noise().factor(2) * Math.max(seconds(), baseline.usualSeconds()));
@@ -370,6 +380,22 @@ record LearnedReplica(
     Baseline usual = cap().isLifting(now()) ? baseline.impatient() : baseline;
     return (above ? baseline.withoutSpikes() : usual)
         .classify(sample, knows(sample, conditions), conditions.objective());
+  }
+
+  /**
+   * Tells whether a harm may still pass by itself. Slow responses are likelier a spike than an
+   * overload while a measured resource, or a configured capacity, has room.
+   */
+  boolean isNoise(Sample harm, Conditions conditions) {
+    double configured = conditions.objective().ceiling();
+    boolean room =
+        conditions.approach() == Approach.CONFIGURED
+            ? Double.isFinite(configured) && harm.rate() <= configured
+            : trustsUtilization(conditions)
+                && !failures().timeMatters()
+                && !conditions.measured().wasFullSince(harm.beginEpochSecond());
+    return (room ? with(baseline.expectingSpikes()) : this).classify(harm, conditions)
+        == Baseline.Signal.NOISE;
   }
 
   /** Plans keep the mean load below a capacity that the user has stated, and near a served one. */

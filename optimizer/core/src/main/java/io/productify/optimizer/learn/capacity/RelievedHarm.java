@@ -137,7 +137,8 @@ record RelievedHarm(
 
   /**
    * Takes the baseline from the replicas of a trial. Responses that are as slow with fewer of them
-   * hold no worker, so they leave the rate of that time proven.
+   * hold no worker, so they leave the rate of that time proven. If replicas have helped, slow
+   * responses do hold workers, and such a proof ends.
    */
   LearnedReplica measured(boolean helped) {
     double before = replica.trusted();
@@ -157,7 +158,12 @@ record RelievedHarm(
                         : tried,
                     harm,
                     relief));
-
+    if (helped && next.seconds() > Limit.SAME_SPEED * replica.seconds()) {
+      boolean hidden = !conditions.measured().wasFullSince(harm.beginEpochSecond());
+      next =
+          next.slowerThan(replica.seconds())
+              .with(hidden ? next.failures().afterSlowResponses() : next.failures());
+    }
     // A hidden pool that has more room with the new replicas may have been full without them.
     boolean mayHaveBeenFull =
         !conditions.seesOverload()

@@ -305,6 +305,14 @@ class CapacityLearnerTest {
     assertThat(capacity()).isLessThan(0.8 * before);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0.4, 12, false", "0.4, 48, true", "1, 2, true"})
+  void withRoomOnlySevereOrLastingWaitingGetsReplicas(double seconds, int steps, boolean tries) {
+    capacityAtAThirdOfTheCpu();
+
+    assertThat(tried(steps, 8, 0, seconds) > 0).isEqualTo(tries);
+  }
+
   private void findARateLimiter() {
     play(12, 8, 750, 0);
     assertThat(play(2, 8, 750, 300) + play(12, 13, 750, 300) + play(2, 8, 750, 300)).isZero();

@@ -22,6 +22,14 @@ class HarmSearchTest {
     search("requests", 12);
   }
 
+  /** A release halves the speed of a hidden pool, while the CPU has room. */
+  @Test
+  @Tag("slow")
+  void aRateThatSlowerResponsesHaveOverloadedIsNotPlannedAgain() {
+    assertThat(new Judge(RequestWorlds.of(31039)).violation(Judge.Property.NO_HARM_OF_ITS_OWN))
+        .isEmpty();
+  }
+
   @Test
   @Tag("slow")
   void itemsAreNeverLateForLongAndNeverUnreported() {
