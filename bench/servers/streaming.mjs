@@ -1,6 +1,8 @@
 // @ts-check
 // ?millis=N holds one of four connections to a dependency. ?events=N streams an event each second, and holds none.
+// ?rounds=N hashes a password so often.
 // A second port, if one is given, exports the use of the connections.
+import { pbkdf2Sync } from 'node:crypto';
 import { createServer } from 'node:http';
 import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -25,6 +27,7 @@ async function callDependency(millis) {
 const server = createServer(async (request, response) => {
   const query = new URL(request.url ?? '/', 'http://localhost').searchParams;
   if (query.has('millis')) await callDependency(Number(query.get('millis')));
+  if (query.has('rounds')) pbkdf2Sync('password', 'salt', Number(query.get('rounds')), 32, 'sha256');
   response.setHeader('Content-Type', query.has('events') ? 'text/event-stream' : 'text/plain');
   for (let left = Number(query.get('events')); left > 0 && server.listening; left--) {
     response.write(`data: ${left}\n\n`);

@@ -130,13 +130,29 @@ class FleetReportTest {
   void eachPolicyExplainsItsServiceLevelAndLeadsToWhatToInstall() {
     browser.all("section summary").forEach(WebElement::click);
 
-    assertThat(browser.all("pre").stream().map(WebElement::getText))
+    assertThat(browser.all("[id^=service] pre").stream().map(WebElement::getText))
         .hasSize(SERVICES)
         .allSatisfy(policy ->
             assertThat(figure(policy, "# The service level of ([\\d.]+) %.* your SLO"))
                 .isEqualTo(figure(policy, "serviceLevel: ([\\d.]+)")));
     browser.find("section details a").click();
     assertThat(browser.text(":target")).contains("Helm chart", "plugin", "swarmctl", "install.md");
+  }
+
+  @Test
+  void theFirstScreenHasTheSavingOfSizesAndCountsAndTheThreeLargestChanges() {
+    String sums = browser.text(".sums");
+
+    assertThat(figure(sums, "^([\\d,]+) USD a month"))
+        .isEqualTo(figure(sums, "([\\d,]+) by sizes") + figure(sums, "([\\d,]+) by counts"));
+    assertThat(
+            browser.all("main > ol li").stream()
+                .map(each -> figure(each.getText(), "saves ([\\d,]+) USD")))
+        .hasSize(3)
+        .isSortedAccordingTo(Comparator.reverseOrder());
+    assertThat(browser.number("document.querySelector('main > ol').getBoundingClientRect().bottom"))
+        .isLessThan(600);
+    assertThat(browser.text("#sizes")).contains("instead of", "The patch");
   }
 
   @Test

@@ -120,7 +120,8 @@ class HostileCallersTest {
     }
   }
 
-  private static void compareWithTheDocument(Scene scene, OptimizerService optimizer, String routes) {
+  private static void compareWithTheDocument(
+      Scene scene, OptimizerService optimizer, String routes) {
     String program = scene.parts().installed("schemathesis/bin/schemathesis").toString();
     Path hooks = scene.parts().home().resolve("e2e/src/test/resources/schemathesis/hooks.py");
     ChildProcess requests =

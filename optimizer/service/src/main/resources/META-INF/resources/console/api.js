@@ -36,6 +36,9 @@ export const get = (path, query = {}) => request('GET', withQuery(path, query));
 /** For an answer that Prometheus or the decision log may need a minute for. */
 export const getSlowly = (path, query = {}) => request('GET', withQuery(path, query), undefined, { millis: SLOW_MILLIS });
 
+/** For an answer that replays weeks, and may wait for those of others. */
+export const getPatiently = (path) => request('GET', path, undefined, { millis: FILE_MILLIS });
+
 export const post = (path, query, body) => request('POST', withQuery(path, query), body);
 
 /** Returns a file, which may take minutes to make. */

@@ -10,6 +10,7 @@ import * as observation from './observation.js';
 import * as picture from './picture.js';
 import * as queue from './queue.js';
 import * as recording from './recording.js';
+import * as size from './size.js';
 import * as week from './week.js';
 import * as whatIf from './what-if.js';
 import * as words from './words.js';
@@ -58,6 +59,8 @@ function showEvidence() {
   render('answers', words.answers(page, read).map(figure));
   render('budget', html`<h2>Error budget</h2>${budget(page, read)}`);
   render('week', week.card(read, page.summary.service_level?.promised));
+  // The week comes first, because both share a limit on the queries.
+  render('size', read.week ? size.card(size.follow(page.summary, showEvidence)) : '');
 }
 
 function replicaCard(shown) {

@@ -13,30 +13,34 @@ const AGAIN_MILLIS = 1_800_000;
 const RETRY_MILLIS = 60_000;
 const HEIGHT = 64;
 
-let path = '';
-let readAt = 0;
-/** @type {Read} */
-let newest = {};
-
 /**
- * Returns what is known of an application, and reads it anew if that is old.
- * @param {{ group: string, app: string }} application
- * @param {() => void} changed
+ * Returns a function that tells what a route has answered for an application, and reads it anew if that is old.
+ * @param {string} route also the key of the answer
+ * @param {(path: string) => Promise<unknown>} get
  */
-export function follow(application, changed) {
-  const wanted = `/applications${api.pathOf(application)}/week`;
-  if (wanted !== path || Date.now() - readAt > (newest.problem ? RETRY_MILLIS : AGAIN_MILLIS)) {
-    newest = wanted === path ? newest : {};
-    [path, readAt] = [wanted, Date.now()];
-    api.getSlowly(wanted).then((week) => ({ week }), (problem) => ({ problem })).then((read) => {
-      if (wanted === path) {
-        newest = read;
-        changed();
-      }
-    });
-  }
-  return newest;
+export function following(route, get) {
+  let path = '';
+  let readAt = 0;
+  /** @type {{ problem?: { message: string } }} */
+  let newest = {};
+  return (/** @type {{ group: string, app: string }} */ application, /** @type {() => void} */ changed) => {
+    const wanted = `/applications${api.pathOf(application)}/${route}`;
+    if (wanted !== path || Date.now() - readAt > (newest.problem ? RETRY_MILLIS : AGAIN_MILLIS)) {
+      newest = wanted === path ? newest : {};
+      [path, readAt] = [wanted, Date.now()];
+      get(wanted).then((answer) => ({ [route]: answer }), (problem) => ({ problem })).then((read) => {
+        if (wanted === path) {
+          newest = read;
+          changed();
+        }
+      });
+    }
+    return newest;
+  };
 }
+
+/** @type {(application: { group: string, app: string }, changed: () => void) => Read} */
+export const follow = following('week', api.getSlowly);
 
 /** @type {Map<string, { at: number, failed: boolean }>} */
 const asked = new Map();

@@ -91,6 +91,7 @@ class ArchitectureTest {
                   ROOT + "simulation.fault",
                   ROOT + "simulation.service",
                   ROOT + "tools.replay",
+                  ROOT + "tools.report.size",
                   ROOT + "tools.report.survey"));
 
   /** The tests of other modules come as folders or as jars. */

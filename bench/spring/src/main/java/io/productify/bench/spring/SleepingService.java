@@ -1,5 +1,8 @@
 package io.productify.bench.spring;
 
+import java.security.GeneralSecurityException;
+import javax.crypto.SecretKeyFactory;
+import javax.crypto.spec.PBEKeySpec;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -16,7 +19,12 @@ public class SleepingService {
   }
 
   @GetMapping("/${spring.application.name}")
-  String sleep(@RequestParam(defaultValue = "0") long millis) throws InterruptedException {
+  String sleep(@RequestParam(defaultValue = "0") long millis, @RequestParam(defaultValue = "0") int rounds)
+      throws InterruptedException, GeneralSecurityException {
+    if (rounds > 0) {
+      SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
+          .generateSecret(new PBEKeySpec("password".toCharArray(), new byte[8], rounds, 256));
+    }
     Thread.sleep(millis);
     return "ok\n";
   }

@@ -4,6 +4,8 @@ import io.productify.optimizer.learn.objectives.LatencyCapacity;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.fleet.Container;
+import io.productify.optimizer.load.fleet.Containers;
 import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
@@ -14,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.function.LongToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -87,6 +90,33 @@ public record InventedFleet(int firstSeed, int size) implements FleetSource {
   @Override
   public UsageHistory history(FoundLoad load, Optional<Workload> workload, TimeGrid grid) {
     return historyOf(service(load.load().name()).scenario(), grid);
+  }
+
+  @Override
+  public Containers containers(Workload workload, TimeGrid hours) {
+    InventedService service = service(workload.name());
+    Function<LongToDoubleFunction, double[]> means =
+        value ->
+            IntStream.range(0, hours.length())
+                .mapToLong(hour -> hours.epochSecondAt(hour - 1) - Scenario.ORIGIN)
+                .mapToDouble(begin ->
+                    LongStream.range(0, 60)
+                            .mapToDouble(i -> value.applyAsDouble(begin + 60 * i))
+                            .sum()
+                        / 60)
+                .toArray();
+    double gibibyte = 1 << 30;
+    Map<Container.Measure, double[]> measures =
+        Map.of(
+            Container.Measure.CORES,
+            means.apply(service.cores()),
+            Container.Measure.PEAK_BYTES,
+            means.apply(_ -> gibibyte * service.gibibytes()),
+            Container.Measure.CPU_REQUEST,
+            means.apply(_ -> service.spec().cores()),
+            Container.Measure.MEMORY_REQUEST,
+            means.apply(_ -> gibibyte * service.spec().gibibytes()));
+    return new Containers(hours, List.of(new Container("app", measures)), Optional.empty());
   }
 
   /** Returns the history of a scenario as Prometheus would have it. */

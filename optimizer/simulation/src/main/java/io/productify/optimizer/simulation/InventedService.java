@@ -13,8 +13,12 @@ import java.util.function.LongToDoubleFunction;
  * A service that is drawn from a seed, with two weeks of history. Half of them run a fixed count,
  * at which the usual peak takes 35 to 110 % of the throughput; the others an HPA with a target of
  * 40 to 80 %.
+ *
+ * @param cores those that all replicas use, by the second of the scenario
+ * @param gibibytes those that a replica uses
  */
-public record InventedService(Scenario scenario, Workload.Spec spec) {
+public record InventedService(
+    Scenario scenario, Workload.Spec spec, LongToDoubleFunction cores, double gibibytes) {
 
   public static final int HISTORY_DAYS = 14;
 
@@ -30,6 +34,7 @@ public record InventedService(Scenario scenario, Workload.Spec spec) {
     boolean fixed = random.nextBoolean();
     int min = fixed ? 2 : random.nextInt(2, 5);
     int startupSeconds = 60 * random.nextInt(1, 4);
+    LongToDoubleFunction load = load(peakReplicas * profile.throughput(), random);
     Scenario scenario =
         new Scenario()
             .coarse(kind)
@@ -38,7 +43,7 @@ public record InventedService(Scenario scenario, Workload.Spec spec) {
             .history(HISTORY_DAYS + "d")
             .limits(min, MAX_REPLICAS)
             .startup(startupSeconds)
-            .load(load(peakReplicas * profile.throughput(), random));
+            .load(load);
     if (random.nextInt(4) == 0) {
       scenario.with(
           new Event(
@@ -48,12 +53,18 @@ public record InventedService(Scenario scenario, Workload.Spec spec) {
               1200));
     }
     double cores = 0.25 * (1 << random.nextInt(4));
+    if (fixed) {
+      scenario.earlierCount((int) Math.ceil(peakReplicas / random.nextDouble(0.35, 1.1)));
+    } else {
+      scenario.earlierUtilization(random.nextDouble(0.4, 0.8));
+    }
+    double coresOfARequest = cores * random.nextDouble(0.3, 1) / profile.throughput();
     return new InventedService(
-        fixed
-            ? scenario.earlierCount((int) Math.ceil(peakReplicas / random.nextDouble(0.35, 1.1)))
-            : scenario.earlierUtilization(random.nextDouble(0.4, 0.8)),
+        scenario,
         new Workload.Spec(
-            fixed ? Double.NaN : min, Double.NaN, cores, cores, 2 * cores, startupSeconds));
+            fixed ? Double.NaN : min, Double.NaN, cores, cores, 2 * cores, startupSeconds),
+        second -> coresOfARequest * load.applyAsDouble(second),
+        2 * cores * random.nextDouble(0.3, 0.9));
   }
 
   /**

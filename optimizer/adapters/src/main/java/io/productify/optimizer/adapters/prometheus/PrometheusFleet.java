@@ -7,6 +7,7 @@ import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.client.ThrottledClient;
 import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.adapters.prometheus.queries.ContainerQueries;
 import io.productify.optimizer.adapters.prometheus.queries.CpuQueries;
 import io.productify.optimizer.adapters.prometheus.queries.CpuSeries;
 import io.productify.optimizer.adapters.prometheus.queries.Load;
@@ -29,6 +30,7 @@ import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.fleet.Containers;
 import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
@@ -60,6 +62,10 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
 
   /** A size may be some minutes old, so its rates allow for any usual scrape interval. */
   private static final int SLOWEST_SCRAPE_SECONDS = 120;
+
+  private static final int HOURS_PER_QUERY = 7 * 24;
+  private static final int MIN_HOURS = 6;
+  private static final String CPU_TARGET = "CPU target";
 
   private static final String AT_CALLERS = "failed at callers";
 
@@ -150,6 +156,43 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     return UsageHistory.joined(grid, parts);
   }
 
+  @Override
+  public Containers containers(Workload workload, TimeGrid hours) {
+    WorkloadQueries ofWorkload = new WorkloadQueries(workload, scope);
+    ContainerQueries queries = new ContainerQueries(containers(ofWorkload), workload);
+    Map<String, String> named = queries.named();
+    ofWorkload.cpuTarget().ifPresent(query -> named.put(CPU_TARGET, query));
+    PrometheusAnswer answer = readHours(named, hours);
+    TimeGrid last = hours.part(hours.length() - 1, hours.length());
+    return new Containers(
+        hours,
+        queries.containers(answer, hours),
+        answer.series(CPU_TARGET).stream()
+            .map(one ->
+                new Containers.Hpa(one.label(WorkloadQueries.HPA_NAME), one.onto(last)[0] / 100))
+            .filter(hpa -> hpa.target() > 0)
+            .findFirst());
+  }
+
+  private PrometheusAnswer readHours(Map<String, String> named, TimeGrid hours) {
+    List<String> asked = List.of("the sizes and the use of containers");
+    int half = hours.length() / 2;
+    try {
+      if (hours.length() <= HOURS_PER_QUERY) {
+        return whole(client.range(asked, named, hours));
+      }
+    } catch (MetricsUnavailableException e) {
+      if (half < MIN_HOURS || !QueryFailure.isTooMuch(e)) {
+        throw e;
+      }
+    }
+    return PrometheusAnswer.joined(
+        asked,
+        List.of(
+            readHours(named, hours.part(0, half)),
+            readHours(named, hours.part(half, hours.length()))));
+  }
+
   private UsageHistory readOrSplit(Load load, Optional<WorkloadQueries> workload, TimeGrid grid) {
     try {
       return read(load, workload, grid);
@@ -236,9 +279,7 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
 
   /** Nomad tells its use in GHz. */
   private static double coresPerUnit(WorkloadQueries workload) {
-    return workload.workload().kind() == Workload.Kind.NOMAD
-        ? 1000.0 / WorkloadQueries.MHZ_PER_CORE
-        : 1;
+    return workload.workload().kind() == Workload.Kind.NOMAD ? 1000.0 / Containers.MHZ_PER_CORE : 1;
   }
 
   /** The load is that of warm replicas, as in a plan. */

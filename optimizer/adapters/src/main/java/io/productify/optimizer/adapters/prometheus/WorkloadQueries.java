@@ -1,6 +1,7 @@
 package io.productify.optimizer.adapters.prometheus;
 
 import static io.productify.optimizer.adapters.prometheus.promql.PromQl.equal;
+import static io.productify.optimizer.adapters.prometheus.promql.PromQl.renamedBack;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
 import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
@@ -11,6 +12,7 @@ import io.productify.optimizer.adapters.prometheus.signals.ReplicaCounts;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.MetricNames;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.fleet.Containers;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.fleet.Workload.Kind;
 import io.productify.optimizer.load.source.LabelMatcher;
@@ -52,10 +54,8 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
   private static final String SWARM_SERVICE = "container_label_com_docker_swarm_service_name";
   private static final String SWARM_TASK = "container_label_com_docker_swarm_task_id";
   private static final String NOMAD_SUMMARY = "nomad_nomad_job_summary_";
-  private static final String HPA = "kube_horizontalpodautoscaler_";
-
-  /** Nomad allocates megahertz, and tells no cores. */
-  static final int MHZ_PER_CORE = 2500;
+  static final String HPA_NAME = "horizontalpodautoscaler";
+  private static final String HPA = "kube_" + HPA_NAME + "_";
 
   private static String nameLabel(Kind kind) {
     return switch (kind) {
@@ -209,7 +209,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
     switch (workload.kind()) {
       case NOMAD -> {
         String megahertz = size("alloc_id", "task", own(MetricNames.ALLOCS_CPU_ALLOCATED));
-        queries.put(CORES, megahertz + " / " + MHZ_PER_CORE);
+        queries.put(CORES, megahertz + " / " + Containers.MHZ_PER_CORE);
         queries.put(BYTES, size("alloc_id", "task", own(MetricNames.ALLOCS_MEMORY_ALLOCATED)));
       }
       case SWARM -> {
@@ -218,8 +218,8 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
         queries.put(BYTES, own("container_spec_memory_limit_bytes") + " > 0");
       }
       default -> {
-        queries.put(MIN, ofHpa("spec_min_replicas"));
-        queries.put(MAX, ofHpa("spec_max_replicas"));
+        queries.put(MIN, "max" + ofHpa("spec_min_replicas"));
+        queries.put(MAX, "max" + ofHpa("spec_max_replicas"));
         queries.put(CORES, requested("cpu"));
         queries.put(BYTES, requested("memory"));
         queries.put(
@@ -297,8 +297,18 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
   }
 
   private String memoryTarget(String type) {
+    return "max" + target("memory", type);
+  }
+
+  /** Returns the percentage of the CPU request at which its HPA aims; empty without HPAs. */
+  Optional<String> cpuTarget() {
+    return Optional.of("max by (%s) %s".formatted(HPA_NAME, target("cpu", "utilization")))
+        .filter(any -> workload.kind().isOfKubernetes() && workload.kind().isScalable());
+  }
+
+  private String target(String metric, String type) {
     return ofHpa(
-        "spec_target_metric", equal("metric_name", "memory"), equal("metric_target_type", type));
+        "spec_target_metric", equal("metric_name", metric), equal("metric_target_type", type));
   }
 
   static String memory(CpuSeries containers) {
@@ -315,7 +325,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
   }
 
   private String ofHpa(String gauge, LabelMatcher... further) {
-    return "max(%s and on (horizontalpodautoscaler) %s)"
+    return "(%s and on (horizontalpodautoscaler) %s)"
         .formatted(
             inNamespace(HPA + gauge, further),
             inNamespace(
@@ -336,11 +346,6 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
                 "owner_name", PromQl.literal(workload.name()) + (stateful ? "" : "-[^-]+")));
     return "%s and on (pod) %s"
         .formatted(renamedBack(inNamespace(metric, further), "pod"), renamedBack(owned, "pod"));
-  }
-
-  private static String renamedBack(String series, String label) {
-    return "label_replace(%s,\"%s\",\"$1\",\"%s\",\"(.+)\")"
-        .formatted(series, label, Naming.EXPORTED + label);
   }
 
   private static String size(String replica, String part, String series) {

@@ -35,4 +35,9 @@ public interface FleetSource {
    * @param workload empty to count the replicas by the load's own series
    */
   UsageHistory history(FoundLoad load, Optional<Workload> workload, TimeGrid grid);
+
+  /** Returns the sizes and the use of the containers in the hours that end at some points. */
+  default Containers containers(Workload workload, TimeGrid hours) {
+    return Containers.none(hours);
+  }
 }

@@ -87,6 +87,20 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
     public static final Spec UNKNOWN =
         new Spec(Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN, Double.NaN);
 
+    public Spec withMemoryLimit(double bytes) {
+      return new Spec(
+          minReplicas,
+          maxReplicas,
+          cores,
+          usableCores,
+          gibibytes,
+          startupSeconds,
+          bytes,
+          memoryTargetBytes,
+          gpus,
+          onEachNode);
+    }
+
     /** Returns the limit of the memory, or else its request. */
     public double memoryBytes() {
       return memoryLimitBytes > 0 ? memoryLimitBytes : gibibytes * (1 << 30);

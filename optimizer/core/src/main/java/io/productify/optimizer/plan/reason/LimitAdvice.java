@@ -47,6 +47,12 @@ public record LimitAdvice(String key, String value, double load, String conditio
             + (workers > 1 ? " (about %d requests at once)".formatted(workers) : ""));
   }
 
+  /** States a share of the CPU request that replicas have run at, rounded down. */
+  public static LimitAdvice ofCpuShare(double share, double load) {
+    return new LimitAdvice(
+        "max_cpu_utilization", Long.toString((long) Math.max(1, 100 * share)), load, "");
+  }
+
   /** Advises the size of an exported pool of workers. */
   public static LimitAdvice ofPool(Resource pool) {
     long size = Math.max(1, (long) pool.limit());

@@ -38,15 +38,8 @@ public record LastWeek(UsageHistory hours) {
   public static UsageHistory history(
       FleetSource source, ScalingTarget target, Orchestrator orchestrator, TimeGrid steps) {
     Identity identity = target.identity();
-    Workload named = named(target, orchestrator);
-    List<Workload> listed =
-        source.workloads(Instant.ofEpochSecond(steps.endEpochSecond())).stream()
-            .filter(each -> isNamed(each, named))
-            .toList();
     Optional<Workload> workload =
-        listed.size() == 1
-            ? Optional.of(listed.get(0))
-            : Optional.of(named).filter(any -> target.isCpu());
+        workload(source, target, orchestrator, Instant.ofEpochSecond(steps.endEpochSecond()));
     FoundLoad load =
         new FoundLoad(
             identity.loadOrDefault(),
@@ -56,6 +49,17 @@ public record LastWeek(UsageHistory hours) {
             OptionalInt.empty(),
             false);
     return source.history(load, workload, steps);
+  }
+
+  /** Returns the workload that runs the replicas of a target. */
+  public static Optional<Workload> workload(
+      FleetSource source, ScalingTarget target, Orchestrator orchestrator, Instant at) {
+    Workload named = named(target, orchestrator);
+    List<Workload> listed =
+        source.workloads(at).stream().filter(each -> isNamed(each, named)).toList();
+    return listed.size() == 1
+        ? Optional.of(listed.get(0))
+        : Optional.of(named).filter(any -> target.isCpu());
   }
 
   /** Returns a week of which nothing is known. */

@@ -126,7 +126,8 @@ final class ReportFlags {
         startupSeconds == null ? OptionalInt.empty() : OptionalInt.of(startupSeconds),
         price(),
         ApplicationOptions.platform(config),
-        zone);
+        zone,
+        false);
   }
 
   private static List<String> given(@Nullable List<String> values) {
@@ -164,7 +165,7 @@ final class ReportFlags {
     if (corePrice == null || memoryPrice == null) {
       require(
           corePrice == null && memoryPrice == null && currency == null,
-          "to show money, give both --core-price and --memory-price; one may be 0");
+          "for your own prices, give both --core-price and --memory-price; one may be 0");
       return Optional.empty();
     }
     return Optional.of(

@@ -33,9 +33,11 @@ record ReportPage(FleetReport report) {
             + each(words.notices(), notice -> tag("p class=\"notice\"", notice))
             + "<div class=\"sums\">%s</div>"
                 .formatted(each(words.headlines(), ReportPage::headline))
+            + largest()
             + table(words)
             + each(words.legend(), line -> tag("p class=\"dim\"", line))
-            + notToScale();
+            + notToScale()
+            + sizes();
     // Text cannot hold these marks, since its angle brackets are escaped.
     return template()
         .replace("<!--overview-->", overview)
@@ -75,6 +77,32 @@ record ReportPage(FleetReport report) {
     String figures = each(columns, column -> tag("td", column.cell().apply(service)));
     return "<tr><td><a href=\"#%s\">%s</a></td><td>%s</td>%s%s</tr>"
         .formatted(id, text(service.name()), finding, counts, figures);
+  }
+
+  private String largest() {
+    String items = each(new SavingWords(report).largest(), change -> tag("li", change));
+    return items.isEmpty() ? "" : "<h2>The changes that save most</h2><ol>" + items + "</ol>";
+  }
+
+  private String sizes() {
+    String items =
+        each(
+            report.services(),
+            service ->
+                new SavingWords(report).size(service).map(size -> size(service, size)).orElse(""));
+    return items.isEmpty()
+        ? ""
+        : "<section id=\"sizes\"><h2>The size of a replica</h2><dl>" + items + "</dl></section>";
+  }
+
+  private static String size(ServiceReport service, SizeWords size) {
+    String patch =
+        size.patch().isEmpty()
+            ? ""
+            : "<details><summary>The patch</summary><pre>%s</pre></details>"
+                .formatted(each(size.patch().lines().toList(), line -> text(line) + "\n"));
+    return "%s<dd>%s%s</dd>"
+        .formatted(tag("dt", service.name()), each(size.lines(), line -> tag("div", line)), patch);
   }
 
   private String notToScale() {

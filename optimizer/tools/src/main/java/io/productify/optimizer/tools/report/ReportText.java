@@ -30,10 +30,21 @@ record ReportText(FleetReport report) {
                     .flatMap(each -> named(each, ReportWords.advice(each).stream().toList()))),
             lines(words.countedInside()),
             lines(withoutAResult.map(ReportText::cause)),
+            report.services().stream().map(this::size).collect(Collectors.joining()),
             lines(words.headlines().stream().map(line -> line.figure() + " " + line.text())),
+            lines(new SavingWords(report).largest().stream()),
             lines(words.notices().stream()))
         .filter(part -> !part.isEmpty())
         .collect(Collectors.joining("\n"));
+  }
+
+  private String size(ServiceReport service) {
+    return new SavingWords(report)
+        .size(service)
+        .map(size ->
+            lines(size.lines().stream().map(line -> service.name() + ": size: " + line))
+                + lines(size.patch().lines()).indent(4))
+        .orElse("");
   }
 
   private static Stream<String> named(ServiceReport service, List<String> remarks) {

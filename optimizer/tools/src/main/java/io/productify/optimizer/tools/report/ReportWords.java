@@ -46,7 +46,7 @@ record ReportWords(FleetReport report) {
     return whole(Math.floor(value + 1e-6));
   }
 
-  private static String good(double percent) {
+  static String good(double percent) {
     return percent(Math.floor(1000 * percent + 1e-6) / 1000);
   }
 
@@ -96,7 +96,7 @@ record ReportWords(FleetReport report) {
   List<Headline> headlines() {
     FleetReport.Totals totals = report.totals();
     FleetReport.Sum saving = totals.saving();
-    List<Headline> lines = new ArrayList<>();
+    List<Headline> lines = new ArrayList<>(new SavingWords(report).headline().stream().toList());
     BiConsumer<Long, String> counted =
         (count, text) -> {
           if (count > 0) {
@@ -136,7 +136,7 @@ record ReportWords(FleetReport report) {
                       money(-totals.extra().moneyPerMonth()))));
     }
     counted.accept(
-        report.count(Verdict.NOT_TO_SCALE), "should not be scaled. No saving is counted there.");
+        report.count(Verdict.NOT_TO_SCALE), "should not be scaled. Only their sizes can save.");
     counted.accept(
         report.count(Verdict.SERVES_LESS),
         "would serve less than today. No saving is counted there.");
@@ -318,9 +318,11 @@ record ReportWords(FleetReport report) {
   }
 
   private static String range(ServiceReport.Replicas counts) {
-    return counts.fewest() == counts.most()
-        ? whole(counts.most())
-        : whole(counts.fewest()) + " to " + whole(counts.most());
+    return range(counts.fewest(), counts.most());
+  }
+
+  static String range(double fewest, double most) {
+    return fewest == most ? whole(most) : whole(fewest) + " to " + whole(most);
   }
 
   /** Returns the finding of a row. A saving that is only estimated is no proven one. */

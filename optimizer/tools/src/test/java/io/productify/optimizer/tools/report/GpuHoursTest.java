@@ -43,7 +43,8 @@ class GpuHoursTest {
             "",
             "",
             chart),
-        new ServiceReport.Notes("", List.of(), List.of(), ""));
+        new ServiceReport.Notes("", List.of(), List.of(), ""),
+        null);
   }
 
   @ParameterizedTest

@@ -92,6 +92,12 @@ public final class PromQl {
     return "label_replace(%s,\"%s\",%s,\"\",\"\")".formatted(query, label, quoted(value));
   }
 
+  /** Gives a label that a scrape has renamed its own name again. */
+  public static String renamedBack(String series, String label) {
+    return "label_replace(%s,\"%s\",\"$1\",\"%s\",\"(.+)\")"
+        .formatted(series, label, Naming.EXPORTED + label);
+  }
+
   /** Writes the clause of an aggregation. */
   public static String by(List<String> labels) {
     return "by " + labels(labels);

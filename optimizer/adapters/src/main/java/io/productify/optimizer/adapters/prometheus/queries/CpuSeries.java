@@ -252,13 +252,18 @@ public final class CpuSeries {
 
   /** Returns the bytes in use. Nomad's usage has the page cache too, so it is the second choice. */
   public String memory() {
+    return memory(UnaryOperator.identity());
+  }
+
+  String memory(UnaryOperator<String> expression) {
+    UnaryOperator<String> used = gauge -> expression.apply(gauge) + " > 0";
     return switch (orchestrator) {
-      case KUBERNETES -> positive(WORKING_SET, "container!=\"\",container!=\"POD\"");
-      case SWARM -> positive(WORKING_SET, "");
+      case KUBERNETES -> select(WORKING_SET, "container!=\"\",container!=\"POD\"", used);
+      case SWARM -> select(WORKING_SET, "", used);
       case NOMAD ->
-          positive(SignalSeries.MEMORY_RSS.defaultName(), "")
+          select(SignalSeries.MEMORY_RSS.defaultName(), "", used)
               + " or "
-              + positive(SignalSeries.MEMORY_USAGE.defaultName(), "");
+              + select(SignalSeries.MEMORY_USAGE.defaultName(), "", used);
     };
   }
 
@@ -315,11 +320,11 @@ public final class CpuSeries {
         .collect(Collectors.joining(" or "));
   }
 
-  private String select(String metric) {
+  String select(String metric) {
     return select(metric, "", UnaryOperator.identity());
   }
 
-  private String select(String metric, String further, UnaryOperator<String> expression) {
+  String select(String metric, String further, UnaryOperator<String> expression) {
     BiFunction<String, LabelMatcher, String> named =
         (before, name) ->
             expression.apply(
@@ -332,8 +337,13 @@ public final class CpuSeries {
       case NOMAD ->
           "(%s or %s)"
               .formatted(
-                  tagged(named.apply("", namesIn("exported_job")), "exported_job", "(.+)"),
-                  tagged(named.apply("exported_job=\"\"", namesIn("job")), "job", "(.+)"));
+                  tagged(named.apply(further, namesIn("exported_job")), "exported_job", "(.+)"),
+                  tagged(
+                      named.apply(
+                          (further.isEmpty() ? "" : further + ",") + "exported_job=\"\"",
+                          namesIn("job")),
+                      "job",
+                      "(.+)"));
     };
   }
 

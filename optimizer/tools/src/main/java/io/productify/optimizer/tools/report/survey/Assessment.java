@@ -6,6 +6,7 @@ import io.productify.optimizer.learn.resource.Resource;
 import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.UsageHistory;
+import io.productify.optimizer.load.fleet.Containers;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.NamedLoad;
@@ -13,6 +14,7 @@ import io.productify.optimizer.plan.engine.policy.Limits;
 import io.productify.optimizer.plan.reason.LimitAdvice;
 import io.productify.optimizer.simulation.service.Trace;
 import io.productify.optimizer.tools.output.TextTable;
+import io.productify.optimizer.tools.report.size.SizeAdvice;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Chart;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Notes;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
@@ -31,6 +33,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
 import org.apache.commons.math3.util.Precision;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the replicas that one service ran with those of a replay. The optimizer gets the first
@@ -60,7 +63,7 @@ final class Assessment {
   private static final String LOOKED_FULL =
       "its busy workers rest at one level at its peaks, as in a full pool that loses requests unseen";
 
-  private static final double WEEKS_PER_MONTH = 730.0 / (7 * 24);
+  static final double WEEKS_PER_MONTH = ReportOptions.Price.HOURS_PER_MONTH / (7 * 24);
   private static final int CHART_POINTS = 336;
 
   private final Match match;
@@ -151,13 +154,24 @@ final class Assessment {
   }
 
   /** Returns the row, which has no replay if there is a reason not to scale the service. */
-  ServiceReport report(Optional<String> unscalable) {
+  ServiceReport report(Optional<String> unscalable, Containers containers) {
+    SizeHistory sizes = new SizeHistory(containers, Optional.of(whole), unit);
     Use use = Use.of(judged.usage(), spec);
     Verdict verdict = unscalable.isPresent() ? Verdict.NOT_TO_SCALE : Verdict.NOT_REPLAYED;
     return unscalable
         .or(this::obstacle)
-        .map(cause -> ServiceReport.of(match, verdict, cause).with(use, past(), null, Notes.NONE))
-        .orElseGet(() -> replayed(use, past()));
+        .map(cause ->
+            ServiceReport.of(match, verdict, cause)
+                .with(use, past(), null, Notes.NONE)
+                .sized(size(sizes, Optional.empty())))
+        .orElseGet(() -> replayed(use, past(), sizes));
+  }
+
+  private @Nullable SizeAdvice size(SizeHistory sizes, Optional<RescaledReplay> replay) {
+    return match
+        .workload()
+        .map(workload -> new Sizing(workload, spec, sizes, options).advice(replay))
+        .orElse(null);
   }
 
   private Past past() {
@@ -214,10 +228,12 @@ final class Assessment {
         .filter(any -> capacity.isEmpty());
   }
 
-  private ServiceReport replayed(Use use, Past past) {
+  private ServiceReport replayed(Use use, Past past, SizeHistory sizes) {
     // By Little's law, a release whose responses take longer serves as much less.
     double rate = past.provenRate() / past.slowdown();
-    double safe = capacity.orElseThrow().safeRate() / past.slowdown();
+    double safe =
+        Math.min(
+            capacity.orElseThrow().safeRate() / past.slowdown(), sizes.highestRate(serviceLevel));
     Limits limits = terms.limits(past.minReplicas().value(), wasShort(past) ? 0 : safe);
     ServiceReplay replay =
         new ServiceReplay(
@@ -252,7 +268,8 @@ final class Assessment {
     Platform platform = options.platformOf(match.workloads());
     PresentScaling present = new PresentScaling(judged, spec);
     List<String> changes = present.changesBy(limits);
-    double hourlyPrice = options.price().map(price -> price.of(spec)).orElse(Double.NaN);
+    double hourlyPrice =
+        options.price().map(price -> price.of(spec.cores(), spec.gibibytes())).orElse(Double.NaN);
     double spent = Math.max(100 - Math.min(MAX_STATED_PERCENT, serviceLevel), lostPercent);
     String subject = unit == LoadUnit.CORES ? match.name() : match.load().load().text();
     double likelySaved = likely.map(saving -> saving.stated(false)).orElse(Double.NaN);
@@ -283,8 +300,19 @@ final class Assessment {
     String why = wasShort(past) ? causeOfLosses(present) : present.causeOfSurplus();
     boolean losesRequests = verdict == Verdict.SERVES_LESS || verdict.isShortage();
     String advice = losesRequests ? "" : advice(past, planned, savings, platform);
+    RescaledReplay rescaled =
+        new RescaledReplay(
+            savings,
+            offered,
+            Math.min(past.replicaHoursPerWeek(), planned.replicaHoursPerWeek()),
+            unit,
+            options.selection().scales(match),
+            signOfALimit(past).isEmpty());
+    // A plan that is in doubt, or one for GPUs, tells nothing of the CPU that a replica needs.
+    boolean followsThePlan = !losesRequests && unit != LoadUnit.TOKENS;
     return ServiceReport.of(match, verdict, "")
-        .with(use, past, planned, new Notes(why, doubts(), changes, advice));
+        .with(use, past, planned, new Notes(why, doubts(), changes, advice))
+        .sized(size(sizes, Optional.of(rescaled).filter(_ -> followsThePlan)));
   }
 
   private ServiceReport.Estimate estimate(LikelyCapacity known, Platform platform) {

@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.tools.report.size.SizeAdvice;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
@@ -38,6 +39,8 @@ public record FleetReport(
    * @param likelySavedHoursPerWeek by the estimate of each service that has one, and else by its
    *     proven saving
    * @param likelySavedMoneyPerMonth the same of those whose size is known; {@code NaN} without any
+   * @param savedByCountPerMonth the proven saving, at the usual prices unless others are given
+   * @param savedBySizePerMonth what other sizes save beyond it, also of services without a replay
    */
   public record Totals(
       int services,
@@ -45,7 +48,9 @@ public record FleetReport(
       Sum saving,
       Sum extra,
       double likelySavedHoursPerWeek,
-      double likelySavedMoneyPerMonth) {}
+      double likelySavedMoneyPerMonth,
+      double savedByCountPerMonth,
+      double savedBySizePerMonth) {}
 
   /**
    * The change in the replicas of some services.
@@ -99,7 +104,9 @@ public record FleetReport(
                 .mapToDouble(each -> Math.max(0, likelyMoney(each)))
                 .filter(Double::isFinite)
                 .reduce(Double::sum)
-                .orElse(Double.NaN)),
+                .orElse(Double.NaN),
+            done.stream().mapToDouble(each -> savedByCount(each, options.priceOfSizes())).sum(),
+            done.stream().mapToDouble(FleetReport::savedBySize).sum()),
         done.stream()
             .sorted(
                 Comparator.comparing((ServiceReport each) -> !each.verdict().isShortage())
@@ -114,6 +121,24 @@ public record FleetReport(
   public static double likelySaved(ServiceReport service) {
     double likely = service.replayed(Planned::likelySavedHoursPerWeek);
     return Double.isNaN(likely) ? saved(service) : likely;
+  }
+
+  /** Returns the money that its planned counts save in a month; 0 if they save none. */
+  public static double savedByCount(ServiceReport service, ReportOptions.Price price) {
+    double money =
+        price.of(service.ran(Past::cores), service.ran(Past::gibibytes))
+            * saved(service)
+            * Assessment.WEEKS_PER_MONTH;
+    return money > 0 && service.cause().isEmpty() && service.verdict() != Verdict.SERVES_LESS
+        ? money
+        : 0;
+  }
+
+  public static double savedBySize(ServiceReport service) {
+    return Optional.ofNullable(service.size())
+        .map(SizeAdvice::change)
+        .map(SizeAdvice.Change::saving)
+        .orElse(0.0);
   }
 
   private static double likelyMoney(ServiceReport service) {

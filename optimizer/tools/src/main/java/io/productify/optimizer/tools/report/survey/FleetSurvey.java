@@ -6,11 +6,13 @@ import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.fleet.Containers;
 import io.productify.optimizer.load.fleet.FleetSource;
 import io.productify.optimizer.load.fleet.LoadNames;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.tools.report.size.SizeAdvice;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Use;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Verdict;
 import java.time.Instant;
@@ -102,6 +104,17 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
             options.platformOf(match.workloads()),
             cause
                 + ": name the workload with --namespace and --app, or on Nomad with --job and --group");
+  }
+
+  /**
+   * Returns the advice on the size of the replicas that serve a load.
+   *
+   * @throws MetricsUnavailableException if the store cannot be read
+   */
+  public SizeAdvice size(Workload workload, Identity identity) {
+    Match match = Match.of(loadOf(identity), workload, "by its policy");
+    return Optional.ofNullable(assess(match, source.containers(workload, options.hours())).size())
+        .orElse(SizeAdvice.only("its load and its replicas are never known at the same time"));
   }
 
   /** A single server or reporter may be a load balancer or a collector. */
@@ -223,11 +236,29 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
     if (fixed.isPresent()) {
       ServiceReport row =
           ServiceReport.of(matches.get(0), Verdict.NOT_TO_SCALE, Unscalable.ofKind(fixed.get()));
-      return row.among(SameReplicas.otherLoads(matches, row.load()), null, List.of());
+      return row.among(SameReplicas.otherLoads(matches, row.load()), null, List.of())
+          .sized(sizeWithoutACount(fixed.get()));
     }
     SameReplicas same = SameReplicas.of(matches, source, options.period());
     ServiceReport report = ofOne(same.ranked(), orchestrated);
     return same.completed(report, options, withoutALoad);
+  }
+
+  private SizeAdvice sizeWithoutACount(Workload workload) {
+    if (workload.kind() == Workload.Kind.JOB) {
+      return SizeAdvice.only("a smaller job would take longer, and no series tells whether it may");
+    }
+    try {
+      Containers containers = source.containers(workload, options.hours());
+      SizeHistory sizes = new SizeHistory(containers, Optional.empty(), LoadUnit.CORES);
+      return new Sizing(workload, Workload.Spec.UNKNOWN, sizes, options).advice(Optional.empty());
+    } catch (MetricsUnavailableException e) {
+      return unreadable(e);
+    }
+  }
+
+  private static SizeAdvice unreadable(MetricsUnavailableException failure) {
+    return SizeAdvice.only("its containers could not be read: " + failure.getMessage());
   }
 
   /**
@@ -290,7 +321,19 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
     }
   }
 
+  /** The counts need no containers, so a failure to read those leaves the row as it is. */
   private ServiceReport assess(Match match) {
+    Containers none = Containers.none(options.hours());
+    Containers read;
+    try {
+      read = match.workload().map(known -> source.containers(known, options.hours())).orElse(none);
+    } catch (MetricsUnavailableException e) {
+      return assess(match, none).sized(unreadable(e));
+    }
+    return assess(match, read);
+  }
+
+  private ServiceReport assess(Match match, Containers containers) {
     UsageHistory read = source.history(match.load(), match.workload(), options.period());
     if (match.count().isPresent()) {
       read = read.with(Usage.RUNNING, step -> match.count().getAsInt());
@@ -308,7 +351,7 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
             .filter(any -> !options.selection().scales(match));
     Optional<ServiceHistory> history = ServiceHistory.of(read);
     if (history.isPresent()) {
-      return new Assessment(match, history.get(), spec, options).report(unscalable);
+      return new Assessment(match, history.get(), spec, options).report(unscalable, containers);
     }
     String missing =
         match.load().load().isCpu()
@@ -316,6 +359,17 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
             : "its load and its replicas are never known at the same time: try again later";
     Verdict verdict = unscalable.isPresent() ? Verdict.NOT_TO_SCALE : Verdict.NOT_REPLAYED;
     return ServiceReport.of(match, verdict, unscalable.orElse(missing))
-        .with(Use.of(read, spec), null, null, ServiceReport.Notes.NONE);
+        .with(Use.of(read, spec), null, null, ServiceReport.Notes.NONE)
+        .sized(
+            match
+                .workload()
+                .map(workload ->
+                    new Sizing(
+                            workload,
+                            spec,
+                            new SizeHistory(containers, Optional.empty(), LoadUnit.CORES),
+                            options)
+                        .advice(Optional.empty()))
+                .orElse(null));
   }
 }

@@ -1,8 +1,12 @@
 package io.productify.optimizer.tools.report.survey;
 
+import static io.productify.optimizer.forecast.LocalCalendar.HOUR_SECONDS;
+
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.fleet.Workload;
+import io.productify.optimizer.tools.report.size.Size;
 import io.productify.optimizer.view.advice.Platform;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -20,6 +24,7 @@ import java.util.stream.DoubleStream;
  * @param min the lowest count of all services; empty for each one's own
  * @param startupSeconds the startup time of all services; empty for each one's own
  * @param platform that of the policy for a service without a workload
+ * @param scaledByPlans whether the optimizer is known to set the counts
  */
 public record ReportOptions(
     TimeGrid period,
@@ -29,7 +34,8 @@ public record ReportOptions(
     OptionalInt startupSeconds,
     Optional<Price> price,
     Platform platform,
-    ZoneId zone) {
+    ZoneId zone,
+    boolean scaledByPlans) {
 
   /** Returns the platform of some workloads if they all have one, and else that of the options. */
   Platform platformOf(List<Workload> workloads) {
@@ -49,7 +55,7 @@ public record ReportOptions(
 
   ReportOptions on(Platform other) {
     return new ReportOptions(
-        period, selection, serviceLevel, min, startupSeconds, price, other, zone);
+        period, selection, serviceLevel, min, startupSeconds, price, other, zone, scaledByPlans);
   }
 
   /** Returns the options for all services, without prices. */
@@ -62,7 +68,38 @@ public record ReportOptions(
         OptionalInt.empty(),
         Optional.empty(),
         platform,
-        ZoneOffset.UTC);
+        ZoneOffset.UTC,
+        false);
+  }
+
+  /** Returns the options for the last two weeks of a service that the optimizer plans. */
+  public static ReportOptions ofThePolicy(
+      Instant now, OptionalDouble serviceLevel, int min, ZoneId zone, boolean scaledByPlans) {
+    ReportOptions usual =
+        of(
+            TimeGrid.endingAt(now, ServiceHistory.STEP_SECONDS, 2 * ServiceHistory.WEEK),
+            Platform.NOMAD);
+    return new ReportOptions(
+        usual.period,
+        usual.selection,
+        serviceLevel,
+        OptionalInt.of(Math.max(1, min)),
+        usual.startupSeconds,
+        usual.price,
+        usual.platform,
+        zone,
+        scaledByPlans);
+  }
+
+  /** Returns the ends of the whole hours of the period. */
+  TimeGrid hours() {
+    int hours = period.length() * period.stepSeconds() / HOUR_SECONDS;
+    return new TimeGrid(period.endEpochSecond() - (hours - 1L) * HOUR_SECONDS, HOUR_SECONDS, hours);
+  }
+
+  /** Sizes cannot be compared without prices. */
+  public Price priceOfSizes() {
+    return price.orElse(Price.USUAL);
   }
 
   /**
@@ -97,12 +134,22 @@ public record ReportOptions(
   /** The price of a core and of a gibibyte for one hour. */
   public record Price(double coreHour, double gibibyteHour, String currency) {
 
+    /** About what the large clouds ask for machines on demand. */
+    public static final Price USUAL = new Price(0.03, 0.004, "USD");
+
+    static final double HOURS_PER_MONTH = 730;
+
+    /** Returns the price of one replica for a month. */
+    double perMonth(Size size) {
+      return HOURS_PER_MONTH * of(size.cores(), size.gibibytes());
+    }
+
     /**
      * Returns the price of a replica-hour by the known parts of its size; {@code NaN} if none is
      * known.
      */
-    double of(Workload.Spec replica) {
-      return DoubleStream.of(coreHour * replica.cores(), gibibyteHour * replica.gibibytes())
+    double of(double cores, double gibibytes) {
+      return DoubleStream.of(coreHour * cores, gibibyteHour * gibibytes)
           .filter(Double::isFinite)
           .reduce(Double::sum)
           .orElse(Double.NaN);

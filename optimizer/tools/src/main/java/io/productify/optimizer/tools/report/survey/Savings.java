@@ -91,7 +91,7 @@ record Savings(
     return Math.min(played[step], other.replicas(played[step] * replay.provenRate()));
   }
 
-  private Saving proven(IntUnaryOperator planned) {
+  Saving proven(IntUnaryOperator planned) {
     return of(
         step -> Math.max(planned.applyAsInt(step), bounds.at(step)),
         Math.max(replay.limits().min(), bounds.minimum()));

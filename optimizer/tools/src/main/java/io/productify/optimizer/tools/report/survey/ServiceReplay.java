@@ -20,7 +20,7 @@ import java.util.Map;
  * proven rate and not one request more, so the optimizer can find no capacity that the history does
  * not show.
  */
-record ServiceReplay(
+public record ServiceReplay(
     double provenRate, double serviceLevel, Limits limits, int startupSeconds, ZoneId zone) {
 
   private static final int STEP_SECONDS = ServiceHistory.STEP_SECONDS;
@@ -39,7 +39,7 @@ record ServiceReplay(
       Map.of("optimizer.history-refresh-seconds", Integer.toString(WINDOW_POINTS * STEP_SECONDS));
 
   /** Returns the replicas that serve in each step from the first played one on. */
-  int[] play(Trace load, int first) {
+  public int[] play(Trace load, int first) {
     // A plan sees the mean of the step before, which is as late as the rest of the startup time
     // would make it.
     int startupSteps = startupSeconds / STEP_SECONDS;

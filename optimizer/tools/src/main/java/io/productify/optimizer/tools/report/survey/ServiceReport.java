@@ -3,6 +3,7 @@ package io.productify.optimizer.tools.report.survey;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.NamedLoad;
+import io.productify.optimizer.tools.report.size.SizeAdvice;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param cause why it is left out of the sums, and what mends that; else empty
  * @param unit that of its load, and of its capacity
  * @param countedInside null unless its load is one of requests whose source sees no overload
+ * @param size null unless its workload is known
  */
 public record ServiceReport(
     String name,
@@ -35,7 +37,8 @@ public record ServiceReport(
     Use use,
     @Nullable Past past,
     @Nullable Planned planned,
-    Notes notes) {
+    Notes notes,
+    @Nullable SizeAdvice size) {
 
   /** Replica-hours that differ by less than this share count as equal. */
   public static final double SAME = 0.02;
@@ -246,7 +249,8 @@ public record ServiceReport(
         Use.UNKNOWN,
         null,
         null,
-        Notes.NONE);
+        Notes.NONE,
+        null);
   }
 
   ServiceReport with(Use ran, @Nullable Past measured, @Nullable Planned replayed, Notes said) {
@@ -263,7 +267,26 @@ public record ServiceReport(
         ran,
         measured,
         replayed,
-        said);
+        said,
+        size);
+  }
+
+  ServiceReport sized(@Nullable SizeAdvice advice) {
+    return new ServiceReport(
+        name,
+        load,
+        otherLoads,
+        workload,
+        matched,
+        verdict,
+        cause,
+        unit,
+        countedInside,
+        use,
+        past,
+        planned,
+        notes,
+        advice);
   }
 
   /** Adds what the other loads of the same replicas tell. */
@@ -272,7 +295,7 @@ public record ServiceReport(
     Notes said = notes.doubting(doubts);
     return new ServiceReport(
         name, load, others, workload, matched, verdict, cause, unit, inside, use, past, planned,
-        said);
+        said, size);
   }
 
   /** Returns a figure of the past. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.UsageHistory;
 import io.productify.optimizer.load.UsageHistory.Usage;
+import io.productify.optimizer.load.fleet.Containers;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.NamedLoad;
@@ -63,7 +64,9 @@ class AssessmentTest {
             new Workload.Spec(
                 minimumOfHpa, Double.NaN, 1, 1, 1, 30, GIB, Double.NaN, Double.NaN, false),
             ReportOptions.of(PERIOD, Platform.KUBERNETES))
-        .report(Optional.empty());
+        .report(
+            Optional.empty(),
+            Containers.none(ReportOptions.of(PERIOD, Platform.KUBERNETES).hours()));
   }
 
   private static LikelyCapacity capacity(UsageHistory usage) {
@@ -89,7 +92,9 @@ class AssessmentTest {
                 ServiceHistory.of(usage).orElseThrow(),
                 new Workload.Spec(1, Double.NaN, 1, 1, 1, 300, GIB, Double.NaN, 2, false),
                 ReportOptions.of(PERIOD, Platform.KUBERNETES))
-            .report(Optional.empty());
+            .report(
+                Optional.empty(),
+                Containers.none(ReportOptions.of(PERIOD, Platform.KUBERNETES).hours()));
 
     assertThat(report.verdict()).isEqualTo(finding);
     assertThat(report.ran(Past::provenRate)).isCloseTo(rate, within(50.0));

@@ -1,0 +1,205 @@
+package io.productify.bench.sizes;
+
+import io.productify.bench.sizes.NextWeek.Result;
+import io.productify.optimizer.tools.report.size.Size;
+import io.productify.optimizer.tools.report.size.SizeAdvice;
+import io.productify.optimizer.tools.report.survey.ServiceReport;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * {@code make bench NAME=sizes}: each sizer sees two weeks of a fleet, whose next week is then
+ * played at its sizes.
+ */
+public final class SizeTable {
+
+  private static final int ROUNDS = 5;
+
+  /** A report takes seconds, so only the first services get further rounds. */
+  private static final int WITH_ROUNDS = 20;
+
+  /** A load test allows this share of what a full replica serves. */
+  private static final double LOAD_TESTED = 0.9;
+
+  private enum Arm {
+    UNCHANGED("as it ran"),
+    SERVED("counts alone, at the served rate"),
+    COUNTS("counts alone, with a load-tested limit"),
+    SIZED("the report's size, and planned counts"),
+    PATCHED("the report's patch alone, on its HPA or fixed count"),
+    VPA("VPA, and a tuned HPA"),
+    KRR("KRR, and a tuned HPA");
+
+    private final String label;
+
+    Arm(String label) {
+      this.label = label;
+    }
+  }
+
+  /**
+   * @param rounds the last of the rounds in which the report has changed the size; 0 if in none
+   */
+  private record Row(
+      int number, TrueService service, Deployment sized, Map<Arm, Result> results, int rounds) {
+
+    Result of(Arm arm) {
+      return Objects.requireNonNull(results.get(arm));
+    }
+
+    double cost(Arm arm) {
+      return of(arm).cost() / of(Arm.COUNTS).cost();
+    }
+  }
+
+  private SizeTable() {}
+
+  /**
+   * Prints a line for each service, and the table.
+   *
+   * @param arguments the first service, their number, the file of Google's jobs, and the program of
+   *     VPA
+   */
+  public static void main(String[] arguments) throws IOException {
+    int first = Integer.parseInt(arguments[0]);
+    List<GoogleJob> jobs = GoogleJob.read(Path.of(arguments[2]));
+    List<Row> rows =
+        IntStream.range(first, first + Integer.parseInt(arguments[1]))
+            .parallel()
+            .mapToObj(number ->
+                row(
+                    number,
+                    TrueService.of(number, jobs),
+                    arguments[3],
+                    number - first < WITH_ROUNDS))
+            .peek(row -> System.out.println(line(row)))
+            .toList();
+    System.out.println(
+        "\ngeometric mean of the cost; services that miss the SLO, and that run out of memory\n"
+            + "| | all | 0.2 cores | 2 cores | 20 cores | miss | newly | at a known peak | at a new peak |");
+    Stream.of(Arm.values()).forEach(arm -> System.out.println(summary(arm, rows)));
+    System.out.println(
+        "the first %d services by the last of %d rounds that changed their size: %s"
+            .formatted(
+                WITH_ROUNDS,
+                ROUNDS,
+                rows.stream()
+                    .limit(WITH_ROUNDS)
+                    .collect(
+                        Collectors.groupingBy(Row::rounds, TreeMap::new, Collectors.counting()))));
+  }
+
+  private static Row row(int number, TrueService service, String vpa, boolean repeated) {
+    Deployment first = service.first();
+    PlayedHistory history = new PlayedHistory(service, first);
+    NextWeek week = new NextWeek(service, history);
+    Rivals rivals = new Rivals(service, history);
+    ServiceReport report = history.report();
+    Optional<SizeAdvice.Change> advice = advice(report);
+    Deployment sized = advice.map(first::patched).orElse(first);
+
+    Map<Arm, Result> results = new EnumMap<>(Arm.class);
+    Result counts = week.planned(first, LOAD_TESTED * service.throughput(first, 1));
+    results.put(Arm.UNCHANGED, week.asDeployed(first));
+    results.put(Arm.COUNTS, counts);
+    Result served = week.planned(first, report.ran(ServiceReport.Past::provenRate));
+    results.put(Arm.SERVED, served);
+    // A size for the counts that ran comes without a limit.
+    results.put(
+        Arm.SIZED,
+        advice
+            .map(change ->
+                change.rate() > 0 ? week.planned(sized, change.rate()) : week.asDeployed(sized))
+            .orElse(served));
+    results.put(Arm.PATCHED, week.asDeployed(sized));
+    results.put(Arm.VPA, week.underATunedHpa(first.with(rivals.vpa(vpa))));
+    results.put(Arm.KRR, week.underATunedHpa(first.with(rivals.krr())));
+    return new Row(
+        number,
+        service,
+        sized,
+        results,
+        lastRound(service, sized, advice.isPresent(), repeated ? ROUNDS : 1));
+  }
+
+  private static Optional<SizeAdvice.Change> advice(ServiceReport report) {
+    return Optional.ofNullable(report.size()).map(SizeAdvice::change);
+  }
+
+  /** Each later round sees only two weeks at the newest size, so nothing earlier holds it back. */
+  private static int lastRound(TrueService service, Deployment sized, boolean changed, int rounds) {
+    int last = changed ? 1 : 0;
+    Deployment running = sized;
+    for (int round = 2; round <= rounds; round++) {
+      Optional<SizeAdvice.Change> advice =
+          advice(new PlayedHistory(service.after(2 * (round - 1)), running).report());
+      running = advice.map(running::patched).orElse(running);
+      last = advice.isPresent() ? round : last;
+    }
+    return last;
+  }
+
+  private static String line(Row row) {
+    return "%d %s: %s to %s, round %d;%s"
+        .formatted(
+            row.number,
+            row.service.traits(),
+            text(row.service.first()),
+            text(row.sized),
+            row.rounds,
+            Stream.of(Arm.values())
+                .map(arm ->
+                    String.format(
+                        Locale.ROOT, " %s %.2f %.2f %%", arm, row.cost(arm), row.of(arm).good()))
+                .collect(Collectors.joining(",")));
+  }
+
+  private static String text(Deployment deployment) {
+    Size replica = Size.sum(deployment.sizes());
+    return String.format(
+        Locale.ROOT,
+        "%.3f CPU, %.2f GiB, %s",
+        replica.cores(),
+        replica.gibibytes(),
+        deployment.hpaTarget() > 0
+            ? "HPA " + deployment.hpaTarget()
+            : deployment.count() + " fixed");
+  }
+
+  private static String summary(Arm arm, List<Row> rows) {
+    Stream<Predicate<Row>> groups =
+        Stream.concat(
+            Stream.of(_ -> true),
+            TrueService.CLASSES.stream()
+                .map(cores -> row -> row.service.traits().meanCores() == cores));
+    Stream<Predicate<Row>> failures =
+        Stream.of(
+            row -> !row.of(arm).keepsTheSlo(),
+            row ->
+                !row.of(arm).keepsTheSlo()
+                    && row.of(arm == Arm.SIZED ? Arm.SERVED : Arm.UNCHANGED).keepsTheSlo(),
+            row -> row.of(arm).knownPeak(),
+            row -> row.of(arm).newPeak());
+    return Stream.concat(
+            groups.map(group ->
+                String.format(
+                    Locale.ROOT, "%.2f", geometricMean(arm, rows.stream().filter(group)))),
+            failures.map(failure -> Long.toString(rows.stream().filter(failure).count())))
+        .collect(Collectors.joining(" | ", "| " + arm.label + " | ", " |"));
+  }
+
+  private static double geometricMean(Arm arm, Stream<Row> rows) {
+    return Math.exp(rows.mapToDouble(row -> Math.log(row.cost(arm))).average().orElse(Double.NaN));
+  }
+}

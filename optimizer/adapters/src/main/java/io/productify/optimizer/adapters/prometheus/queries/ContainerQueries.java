@@ -1,0 +1,253 @@
+package io.productify.optimizer.adapters.prometheus.queries;
+
+import static io.productify.optimizer.forecast.LocalCalendar.HOUR_SECONDS;
+
+import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
+import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
+import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.load.MetricNames;
+import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.load.fleet.Container;
+import io.productify.optimizer.load.fleet.Container.Measure;
+import io.productify.optimizer.load.fleet.Containers;
+import io.productify.optimizer.load.fleet.Workload;
+import io.productify.optimizer.load.source.PodNames;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes a query for each {@link Measure} of the containers of a workload, in steps of an hour. */
+public record ContainerQueries(CpuSeries series, Workload workload) {
+
+  /** It holds two samples of any usual scrape interval. */
+  private static final int RATE_SECONDS = 300;
+
+  private static final int BURST_SECONDS = 30;
+
+  private static final Set<Measure> OF_CPU =
+      Set.of(
+          Measure.CORES,
+          Measure.PEAK_CORES,
+          Measure.BURST_CORES,
+          Measure.CPU_REQUEST,
+          Measure.CPU_LIMIT);
+
+  /** A program's own series may name no container, or the sidecar that passes them on. */
+  private static final Set<Measure> OF_THE_LARGEST =
+      Set.of(Measure.HEAP_BYTES, Measure.THREADS, Measure.EVENT_LOOP);
+
+  /** Among several containers, a plain runtime may be that of any. */
+  private static final Set<Measure> OF_THE_PROGRAM =
+      Set.of(Measure.HEAP_BYTES, Measure.THREADS, Measure.EVENT_LOOP, Measure.PLAIN_RUNTIME);
+
+  /** The labels in which a program outside Kubernetes has the name of its workload. */
+  private static final List<String> NAME_LABELS =
+      List.of("job", "service", "service_name", "application", "app");
+
+  private static final String HEAP =
+      "__name__=~\"jvm_memory_max_bytes|jvm_memory_bytes_max|jvm_memory_limit_bytes\","
+          + "area=~\"heap|\",jvm_memory_type=~\"heap|\"";
+
+  private static final String THREADS =
+      "__name__=~\"tomcat_threads_config_max_threads|jetty_threads_config_max|hikaricp_connections_max|jdbc_connections_max\"";
+
+  private static final String PLAIN_RUNTIMES =
+      "__name__=~\"go_info|python_info|gunicorn_workers|uwsgi_workers|puma_max_threads|ruby_rss|phpfpm_up\"";
+
+  private static final String NODE =
+      "__name__=~\"nodejs_version_info|nodejs_eventloop_lag_seconds|nodejs_eventloop_utilization|nodejs_eventloop_utilization_ratio\"";
+
+  /** Returns the queries by the names of their measures. */
+  public Map<String, String> named() {
+    Map<Measure, String> queries = new EnumMap<>(Measure.class);
+    queries.put(Measure.REPLICAS, by("count", ofEachReplica(series.usage(use -> use))));
+    queries.put(
+        Measure.CORES, hourly("avg", by("sum", ofEachReplica(series.meanUse(RATE_SECONDS)))));
+    queries.put(Measure.PEAK_CORES, hourly("max", by("max", series.usage(this::warmUse))));
+    queries.put(Measure.PEAK_BYTES, by("max", series.memory(ContainerQueries::highest)));
+    queries.put(
+        Measure.STARTS,
+        by(
+            "count",
+            series.usage(use -> "%1$s unless %1$s offset %2$ds".formatted(use, HOUR_SECONDS))));
+    queries.put(
+        Measure.HEAP_BYTES,
+        by("max", "sum without (id,pool,jvm_memory_pool_name) (%s > 0)".formatted(exported(HEAP))));
+    queries.put(Measure.THREADS, by("min", exported(THREADS)));
+    queries.put(Measure.EVENT_LOOP, by("count", exported(NODE)));
+    if (workload.kind().isOfKubernetes()) {
+      queries.putAll(ofPods());
+    } else {
+      queries.put(Measure.CPU_REQUEST, ofRunning(series.requests().orElse(series.limits())));
+      queries.put(Measure.CPU_LIMIT, ofRunning(series.limits()));
+      queries.put(Measure.MEMORY_LIMIT, ofRunning(series.memoryLimits()));
+      queries.put(Measure.PLAIN_RUNTIME, by("count", exported(PLAIN_RUNTIMES)));
+      queries.putAll(workload.kind() == Workload.Kind.NOMAD ? ofNomad() : ofSwarm());
+    }
+    Map<String, String> named = new LinkedHashMap<>();
+    queries.forEach((measure, query) -> named.put(measure.name(), query));
+    return named;
+  }
+
+  private Map<Measure, String> ofPods() {
+    String kills =
+        ofTheState(
+            "__name__=~\"kube_pod_(init_)?container_status_(last_)?terminated_reason\",reason=\"OOMKilled\"");
+    return Map.of(
+        Measure.CPU_REQUEST, amount("requests", "cpu"),
+        Measure.CPU_LIMIT, amount("limits", "cpu"),
+        Measure.MEMORY_REQUEST, amount("requests", "memory"),
+        Measure.MEMORY_LIMIT, amount("limits", "memory"),
+        Measure.INIT,
+            by("count", ofTheState("__name__=\"kube_pod_init_container_resource_requests\"")),
+        Measure.KILLED,
+            by("max", hourly("max", by("max", kills)) + " > 0 or " + killsOfCadvisor()));
+  }
+
+  /** A sidecar may be an init container. */
+  private String amount(String kind, String resource) {
+    return ofRunning(
+        ofTheState(
+                "__name__=~\"kube_pod_(init_)?container_resource_%s\",resource=\"%s\""
+                    .formatted(kind, resource))
+            + " > 0");
+  }
+
+  /** Selects series of kube-state-metrics, also where a scrape has renamed their labels. */
+  private String ofTheState(String metrics) {
+    String pods =
+        new PodNames(workload.kind().name().toLowerCase(Locale.ROOT), workload.name())
+            .regex(PromQl::literal);
+    String renamed =
+        "{%s,exported_namespace=%s,exported_pod=~%s}"
+            .formatted(metrics, PromQl.quoted(workload.namespace()), PromQl.quoted(pods));
+    return "(%s or %s)"
+        .formatted(
+            series.select("", metrics + ",exported_pod=\"\"", UnaryOperator.identity()),
+            PromQl.renamedBack(PromQl.renamedBack(renamed, "pod"), "container"));
+  }
+
+  private Map<Measure, String> ofNomad() {
+    return Map.of(
+        Measure.MEMORY_REQUEST, ofRunning(series.select(MetricNames.ALLOCS_MEMORY_ALLOCATED)),
+        Measure.BURST_CORES, by("max", series.usage(ticks -> highest(ticks) + " / 1000")),
+        Measure.KILLED,
+            by(
+                "max",
+                series.select("nomad_client_allocs_oom_killed", "", ContainerQueries::highest)));
+  }
+
+  /** No rate shows what a task has used before its first sample, so that counts as one step. */
+  private Map<Measure, String> ofSwarm() {
+    String bursts =
+        series.usage(use ->
+            "(%1$s unless %1$s offset %3$ds) / %3$d or irate(%1$s[%2$ds])"
+                .formatted(use, RATE_SECONDS, BURST_SECONDS));
+    return Map.of(
+        Measure.MEMORY_REQUEST, ofRunning(series.memoryLimits()),
+        Measure.BURST_CORES,
+            "max_over_time(max(%s)[%ds:%ds])".formatted(bursts, HOUR_SECONDS, BURST_SECONDS),
+        Measure.KILLED, by("max", killsOfCadvisor()));
+  }
+
+  private String killsOfCadvisor() {
+    return series.select("container_oom_events_total", "", ContainerQueries::highest);
+  }
+
+  /** Each start of a container has new series. */
+  private String warmUse(String use) {
+    return "%s and %s offset %ds"
+        .formatted(series.meanOf(use, RATE_SECONDS), use, 2 * RATE_SECONDS);
+  }
+
+  /** Selects the series that the program exports. */
+  private String exported(String metrics) {
+    if (workload.kind().isOfKubernetes()) {
+      return series.select("", metrics, UnaryOperator.identity());
+    }
+    // A stack puts its own name before that of a service.
+    String names =
+        Stream.of(workload.name(), workload.name().replaceFirst("^[^_]*_", ""))
+            .map(PromQl::literal)
+            .collect(Collectors.joining("|"));
+    return NAME_LABELS.stream()
+        .map(label -> "{%s,%s=~%s}".formatted(metrics, label, PromQl.quoted(names)))
+        .collect(
+            Collectors.joining(
+                " or ", "(", " or " + series.select("", metrics, UnaryOperator.identity()) + ")"));
+  }
+
+  /** An evicted pod keeps the series of its size, but has no use. */
+  private String ofRunning(String size) {
+    return "quantile by (%s) (0.5, %s and %s)"
+        .formatted(
+            series.containerLabel(), ofEachReplica(size), ofEachReplica(series.usage(use -> use)));
+  }
+
+  /** Copies of an exporter count once. */
+  private String ofEachReplica(String values) {
+    return "max by (%s,%s) (%s)".formatted(series.replicaLabel(), series.containerLabel(), values);
+  }
+
+  private String by(String aggregation, String values) {
+    return "%s by (%s) (%s)".formatted(aggregation, series.containerLabel(), values);
+  }
+
+  private static String highest(String gauge) {
+    return "max_over_time(%s[%ds])".formatted(gauge, HOUR_SECONDS);
+  }
+
+  private static String hourly(String aggregation, String query) {
+    return "%s_over_time(%s[%ds:%ds])".formatted(aggregation, query, HOUR_SECONDS, RATE_SECONDS);
+  }
+
+  /** Reads the answers, and returns the containers that still run. */
+  public List<Container> containers(PrometheusAnswer answer, TimeGrid hours) {
+    Map<String, Map<Measure, double[]>> found = new TreeMap<>();
+    for (Measure measure : Measure.values()) {
+      // Nomad's series are read in GHz.
+      double unit =
+          workload.kind() == Workload.Kind.NOMAD && OF_CPU.contains(measure)
+              ? 1000.0 / Containers.MHZ_PER_CORE
+              : 1;
+      for (SampleSeries one : answer.series(measure.name())) {
+        found
+            .computeIfAbsent(one.label(series.containerLabel()), _ -> new EnumMap<>(Measure.class))
+            .merge(
+                measure,
+                Arrays.stream(one.onto(hours)).map(value -> unit * value).toArray(),
+                ContainerQueries::higher);
+      }
+    }
+    List<Container> all =
+        found.entrySet().stream()
+            .map(each -> new Container(each.getKey(), each.getValue()))
+            .toList();
+    List<Container> running = all.stream().filter(each -> each.now(Measure.REPLICAS) > 0).toList();
+    Set<Measure> adopted = running.size() == 1 ? OF_THE_PROGRAM : OF_THE_LARGEST;
+    running.stream()
+        .max(Comparator.comparingDouble(each -> each.known(Measure.PEAK_BYTES).max().orElse(0)))
+        .ifPresent(largest -> all.forEach(other -> adopt(largest, other, adopted)));
+    return running;
+  }
+
+  private static void adopt(Container largest, Container other, Set<Measure> measures) {
+    Map.copyOf(other.hours()).entrySet().stream()
+        .filter(each -> measures.contains(each.getKey()))
+        .forEach(each ->
+            largest.hours().merge(each.getKey(), each.getValue(), ContainerQueries::higher));
+  }
+
+  private static double[] higher(double[] one, double[] other) {
+    return SampleSeries.merged(one, other, Math::max);
+  }
+}
