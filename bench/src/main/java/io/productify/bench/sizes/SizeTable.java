@@ -3,9 +3,11 @@ package io.productify.bench.sizes;
 import io.productify.bench.sizes.NextWeek.Result;
 import io.productify.optimizer.tools.report.size.Size;
 import io.productify.optimizer.tools.report.size.SizeAdvice;
+import io.productify.optimizer.tools.report.survey.FleetReport;
 import io.productify.optimizer.tools.report.survey.ServiceReport;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -49,10 +51,14 @@ public final class SizeTable {
   }
 
   /**
-   * @param rounds the last of the rounds in which the report has changed the size; 0 if in none
+   * @param rounds those in which the report has changed the size
    */
   private record Row(
-      int number, TrueService service, Deployment sized, Map<Arm, Result> results, int rounds) {
+      int number,
+      TrueService service,
+      Deployment sized,
+      Map<Arm, Result> results,
+      List<Integer> rounds) {
 
     Result of(Arm arm) {
       return Objects.requireNonNull(results.get(arm));
@@ -90,14 +96,15 @@ public final class SizeTable {
             + "| | all | 0.2 cores | 2 cores | 20 cores | miss | newly | at a known peak | at a new peak |");
     Stream.of(Arm.values()).forEach(arm -> System.out.println(summary(arm, rows)));
     System.out.println(
-        "the first %d services by the last of %d rounds that changed their size: %s"
+        "the first %d services by those of %d rounds that changed their size: %s"
             .formatted(
                 WITH_ROUNDS,
                 ROUNDS,
                 rows.stream()
                     .limit(WITH_ROUNDS)
                     .collect(
-                        Collectors.groupingBy(Row::rounds, TreeMap::new, Collectors.counting()))));
+                        Collectors.groupingBy(
+                            row -> row.rounds.toString(), TreeMap::new, Collectors.counting()))));
   }
 
   private static Row row(int number, TrueService service, String vpa, boolean repeated) {
@@ -106,21 +113,21 @@ public final class SizeTable {
     NextWeek week = new NextWeek(service, history);
     Rivals rivals = new Rivals(service, history);
     ServiceReport report = history.report();
-    Optional<SizeAdvice.Change> advice = advice(report);
+    Optional<SizeAdvice.Change> advice = FleetReport.change(report);
     Deployment sized = advice.map(first::patched).orElse(first);
 
     Map<Arm, Result> results = new EnumMap<>(Arm.class);
     Result counts = week.planned(first, LOAD_TESTED * service.throughput(first, 1));
     results.put(Arm.UNCHANGED, week.asDeployed(first));
     results.put(Arm.COUNTS, counts);
-    Result served = week.planned(first, report.ran(ServiceReport.Past::provenRate));
+    double servedRate = report.ran(ServiceReport.Past::provenRate);
+    Result served = week.planned(first, servedRate);
     results.put(Arm.SERVED, served);
-    // A size for the counts that ran comes without a limit.
+    // A size for the counts that ran states no limit, so its replicas keep the served rate.
     results.put(
         Arm.SIZED,
         advice
-            .map(change ->
-                change.rate() > 0 ? week.planned(sized, change.rate()) : week.asDeployed(sized))
+            .map(change -> week.planned(sized, change.rate() > 0 ? change.rate() : servedRate))
             .orElse(served));
     results.put(Arm.PATCHED, week.asDeployed(sized));
     results.put(Arm.VPA, week.underATunedHpa(first.with(rivals.vpa(vpa))));
@@ -130,28 +137,27 @@ public final class SizeTable {
         service,
         sized,
         results,
-        lastRound(service, sized, advice.isPresent(), repeated ? ROUNDS : 1));
-  }
-
-  private static Optional<SizeAdvice.Change> advice(ServiceReport report) {
-    return Optional.ofNullable(report.size()).map(SizeAdvice::change);
+        rounds(service, sized, advice.isPresent(), repeated ? ROUNDS : 1));
   }
 
   /** Each later round sees only two weeks at the newest size, so nothing earlier holds it back. */
-  private static int lastRound(TrueService service, Deployment sized, boolean changed, int rounds) {
-    int last = changed ? 1 : 0;
+  private static List<Integer> rounds(
+      TrueService service, Deployment sized, boolean changed, int most) {
+    List<Integer> rounds = new ArrayList<>(changed ? List.of(1) : List.of());
     Deployment running = sized;
-    for (int round = 2; round <= rounds; round++) {
+    for (int round = 2; round <= most; round++) {
       Optional<SizeAdvice.Change> advice =
-          advice(new PlayedHistory(service.after(2 * (round - 1)), running).report());
-      running = advice.map(running::patched).orElse(running);
-      last = advice.isPresent() ? round : last;
+          FleetReport.change(new PlayedHistory(service.after(2 * (round - 1)), running).report());
+      if (advice.isPresent()) {
+        running = running.patched(advice.get());
+        rounds.add(round);
+      }
     }
-    return last;
+    return rounds;
   }
 
   private static String line(Row row) {
-    return "%d %s: %s to %s, round %d;%s"
+    return "%d %s: %s to %s, rounds %s;%s"
         .formatted(
             row.number,
             row.service.traits(),

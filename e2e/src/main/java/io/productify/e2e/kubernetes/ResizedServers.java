@@ -102,11 +102,11 @@ public final class ResizedServers {
       double share = served.cores() / size.cores() * rate / served.rate();
       System.out.printf(
           Locale.ROOT,
-          "| %s | %s, %s | %d s | %.1f | %d | %.0f %% | %.1f | %.1f |%n",
+          "| %s | %s, %s | %.1f s | %.1f | %d | %.0f %% | %.1f | %.1f |%n",
           kind.label(),
           requests.text("cpu"),
           requests.text("memory"),
-          start.toSeconds(),
+          (double) start.toMillis() / 1000,
           rate,
           served.failed(),
           100 * share,

@@ -9,7 +9,6 @@ import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** What sizes and counts save together, in money. */
 record SavingWords(FleetReport report) {
@@ -64,13 +63,11 @@ record SavingWords(FleetReport report) {
   }
 
   private static String how(ServiceReport service) {
-    return Stream.ofNullable(service.size())
-        .flatMap(advice -> Stream.ofNullable(advice.change()))
+    return FleetReport.change(service)
         .map(change ->
             SizeWords.fromTo(change.before(), change.after())
                 + ", on "
                 + SizeWords.replicas(change))
-        .findAny()
         .orElse(ReportWords.counts(service));
   }
 }

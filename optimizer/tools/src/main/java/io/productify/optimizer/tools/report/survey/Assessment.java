@@ -63,7 +63,7 @@ final class Assessment {
   private static final String LOOKED_FULL =
       "its busy workers rest at one level at its peaks, as in a full pool that loses requests unseen";
 
-  static final double WEEKS_PER_MONTH = ReportOptions.Price.HOURS_PER_MONTH / (7 * 24);
+  private static final double WEEKS_PER_MONTH = ReportOptions.Price.HOURS_PER_MONTH / (7 * 24);
   private static final int CHART_POINTS = 336;
 
   private final Match match;

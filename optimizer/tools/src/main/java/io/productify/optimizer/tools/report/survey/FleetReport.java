@@ -1,6 +1,7 @@
 package io.productify.optimizer.tools.report.survey;
 
 import io.productify.optimizer.load.TimeGrid;
+import io.productify.optimizer.tools.report.size.Size;
 import io.productify.optimizer.tools.report.size.SizeAdvice;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Past;
 import io.productify.optimizer.tools.report.survey.ServiceReport.Planned;
@@ -125,20 +126,24 @@ public record FleetReport(
 
   /** Returns the money that its planned counts save in a month; 0 if they save none. */
   public static double savedByCount(ServiceReport service, ReportOptions.Price price) {
-    double money =
-        price.of(service.ran(Past::cores), service.ran(Past::gibibytes))
-            * saved(service)
-            * Assessment.WEEKS_PER_MONTH;
+    Size known = new Size(service.ran(Past::cores), service.ran(Past::gibibytes));
+    // Without the owners of pods, only the containers tell the size.
+    Size size =
+        price.perMonth(known) >= 0
+            ? known
+            : change(service).map(SizeAdvice.Change::before).orElse(known);
+    double money = price.perMonth(size) * saved(service) / (7 * 24);
     return money > 0 && service.cause().isEmpty() && service.verdict() != Verdict.SERVES_LESS
         ? money
         : 0;
   }
 
   public static double savedBySize(ServiceReport service) {
-    return Optional.ofNullable(service.size())
-        .map(SizeAdvice::change)
-        .map(SizeAdvice.Change::saving)
-        .orElse(0.0);
+    return change(service).map(SizeAdvice.Change::saving).orElse(0.0);
+  }
+
+  public static Optional<SizeAdvice.Change> change(ServiceReport service) {
+    return Optional.ofNullable(service.size()).map(SizeAdvice::change);
   }
 
   private static double likelyMoney(ServiceReport service) {
