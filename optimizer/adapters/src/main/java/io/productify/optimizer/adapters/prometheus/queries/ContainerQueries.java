@@ -53,18 +53,33 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
   private static final List<String> NAME_LABELS =
       List.of("job", "service", "service_name", "application", "app");
 
-  private static final String HEAP =
-      "__name__=~\"jvm_memory_max_bytes|jvm_memory_bytes_max|jvm_memory_limit_bytes\","
-          + "area=~\"heap|\",jvm_memory_type=~\"heap|\"";
+  private static final List<String> HEAPS =
+      List.of("jvm_memory_max_bytes", "jvm_memory_bytes_max", "jvm_memory_limit_bytes");
 
-  private static final String THREADS =
-      "__name__=~\"tomcat_threads_config_max_threads|jetty_threads_config_max|hikaricp_connections_max|jdbc_connections_max\"";
+  private static final String OF_THE_HEAP = "area=~\"heap|\",jvm_memory_type=~\"heap|\"";
 
-  private static final String PLAIN_RUNTIMES =
-      "__name__=~\"go_info|python_info|gunicorn_workers|uwsgi_workers|puma_max_threads|ruby_rss|phpfpm_up\"";
+  private static final List<String> THREADS =
+      List.of(
+          "tomcat_threads_config_max_threads",
+          "jetty_threads_config_max",
+          "hikaricp_connections_max",
+          "jdbc_connections_max");
 
-  private static final String NODE =
-      "__name__=~\"nodejs_version_info|nodejs_eventloop_lag_seconds|nodejs_eventloop_utilization|nodejs_eventloop_utilization_ratio\"";
+  private static final List<String> PLAIN_RUNTIMES =
+      List.of(
+          "go_info",
+          "python_info",
+          "gunicorn_workers",
+          "uwsgi_workers",
+          "puma_max_threads",
+          "ruby_rss",
+          "phpfpm_up");
+
+  private static final List<String> NODE =
+      List.of(
+          "nodejs_version_info",
+          "nodejs_eventloop_utilization",
+          "nodejs_eventloop_utilization_ratio");
 
   /** Returns the queries by the names of their measures. */
   public Map<String, String> named() {
@@ -81,16 +96,19 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
             series.usage(use -> "%1$s unless %1$s offset %2$ds".formatted(use, HOUR_SECONDS))));
     queries.put(
         Measure.HEAP_BYTES,
-        by("max", "sum without (id,pool,jvm_memory_pool_name) (%s > 0)".formatted(exported(HEAP))));
-    queries.put(Measure.THREADS, by("min", exported(THREADS)));
-    queries.put(Measure.EVENT_LOOP, by("count", exported(NODE)));
+        by(
+            "max",
+            "sum without (id,pool,jvm_memory_pool_name) (%s > 0)"
+                .formatted(exported(HEAPS, OF_THE_HEAP))));
+    queries.put(Measure.THREADS, by("min", exported(THREADS, "")));
+    queries.put(Measure.EVENT_LOOP, by("count", exported(NODE, "")));
     if (workload.kind().isOfKubernetes()) {
       queries.putAll(ofPods());
     } else {
       queries.put(Measure.CPU_REQUEST, ofRunning(series.requests().orElse(series.limits())));
       queries.put(Measure.CPU_LIMIT, ofRunning(series.limits()));
       queries.put(Measure.MEMORY_LIMIT, ofRunning(series.memoryLimits()));
-      queries.put(Measure.PLAIN_RUNTIME, by("count", exported(PLAIN_RUNTIMES)));
+      queries.put(Measure.PLAIN_RUNTIME, by("count", exported(PLAIN_RUNTIMES, "")));
       queries.putAll(workload.kind() == Workload.Kind.NOMAD ? ofNomad() : ofSwarm());
     }
     Map<String, String> named = new LinkedHashMap<>();
@@ -100,39 +118,43 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
 
   private Map<Measure, String> ofPods() {
     String kills =
-        ofTheState(
-            "__name__=~\"kube_pod_(init_)?container_status_(last_)?terminated_reason\",reason=\"OOMKilled\"");
+        ofContainers("status_last_terminated_reason", "reason=\"OOMKilled\"")
+            + " or "
+            + ofContainers("status_terminated_reason", "reason=\"OOMKilled\"");
     return Map.of(
         Measure.CPU_REQUEST, amount("requests", "cpu"),
         Measure.CPU_LIMIT, amount("limits", "cpu"),
         Measure.MEMORY_REQUEST, amount("requests", "memory"),
         Measure.MEMORY_LIMIT, amount("limits", "memory"),
         Measure.INIT,
-            by("count", ofTheState("__name__=\"kube_pod_init_container_resource_requests\"")),
+            by("count", ofTheState("kube_pod_init_container_resource_requests", "resource!=\"\"")),
         Measure.KILLED,
             by("max", hourly("max", by("max", kills)) + " > 0 or " + killsOfCadvisor()));
   }
 
-  /** A sidecar may be an init container. */
   private String amount(String kind, String resource) {
     return ofRunning(
-        ofTheState(
-                "__name__=~\"kube_pod_(init_)?container_resource_%s\",resource=\"%s\""
-                    .formatted(kind, resource))
-            + " > 0");
+        ofContainers("resource_" + kind, "resource=" + PromQl.quoted(resource)) + " > 0");
+  }
+
+  /** A sidecar may be an init container. */
+  private String ofContainers(String metric, String condition) {
+    return Stream.of("kube_pod_container_", "kube_pod_init_container_")
+        .map(prefix -> ofTheState(prefix + metric, condition))
+        .collect(Collectors.joining(" or ", "(", ")"));
   }
 
   /** Selects series of kube-state-metrics, also where a scrape has renamed their labels. */
-  private String ofTheState(String metrics) {
+  private String ofTheState(String metric, String condition) {
     String pods =
         new PodNames(workload.kind().name().toLowerCase(Locale.ROOT), workload.name())
             .regex(PromQl::literal);
     String renamed =
-        "{%s,exported_namespace=%s,exported_pod=~%s}"
-            .formatted(metrics, PromQl.quoted(workload.namespace()), PromQl.quoted(pods));
+        "%s{%s,exported_namespace=%s,exported_pod=~%s}"
+            .formatted(metric, condition, PromQl.quoted(workload.namespace()), PromQl.quoted(pods));
     return "(%s or %s)"
         .formatted(
-            series.select("", metrics + ",exported_pod=\"\"", UnaryOperator.identity()),
+            series.select(metric, condition + ",exported_pod=\"\"", UnaryOperator.identity()),
             PromQl.renamedBack(PromQl.renamedBack(renamed, "pod"), "container"));
   }
 
@@ -170,20 +192,22 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
   }
 
   /** Selects the series that the program exports. */
-  private String exported(String metrics) {
-    if (workload.kind().isOfKubernetes()) {
-      return series.select("", metrics, UnaryOperator.identity());
-    }
+  private String exported(List<String> metrics, String condition) {
     // A stack puts its own name before that of a service.
     String names =
         Stream.of(workload.name(), workload.name().replaceFirst("^[^_]*_", ""))
+            .distinct()
             .map(PromQl::literal)
             .collect(Collectors.joining("|"));
-    return NAME_LABELS.stream()
-        .map(label -> "{%s,%s=~%s}".formatted(metrics, label, PromQl.quoted(names)))
-        .collect(
-            Collectors.joining(
-                " or ", "(", " or " + series.select("", metrics, UnaryOperator.identity()) + ")"));
+    List<String> labels = workload.kind().isOfKubernetes() ? List.of() : NAME_LABELS;
+    return metrics.stream()
+        .flatMap(metric ->
+            Stream.concat(
+                Stream.of(series.select(metric, condition, UnaryOperator.identity())),
+                labels.stream()
+                    .map(label ->
+                        "%s{%s=~%s,%s}".formatted(metric, label, PromQl.quoted(names), condition))))
+        .collect(Collectors.joining(" or ", "(", ")"));
   }
 
   /** An evicted pod keeps the series of its size, but has no use. */

@@ -91,10 +91,12 @@ public record ReportOptions(
         scaledByPlans);
   }
 
-  /** Returns the ends of the whole hours of the period. */
+  /** Returns as many hours as the period has, up to its last whole one. A store may align steps. */
   TimeGrid hours() {
-    int hours = period.length() * period.stepSeconds() / HOUR_SECONDS;
-    return new TimeGrid(period.endEpochSecond() - (hours - 1L) * HOUR_SECONDS, HOUR_SECONDS, hours);
+    return TimeGrid.endingAt(
+        Instant.ofEpochSecond(period.endEpochSecond()),
+        HOUR_SECONDS,
+        period.length() * period.stepSeconds() / HOUR_SECONDS);
   }
 
   /** Sizes cannot be compared without prices. */

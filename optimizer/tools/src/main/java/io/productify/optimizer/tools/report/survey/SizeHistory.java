@@ -54,9 +54,9 @@ record SizeHistory(Containers containers, Optional<ServiceHistory> whole, LoadUn
     return IntStream.range(end - STEPS_OF_AN_HOUR, end).mapToDouble(value).sum() / STEPS_OF_AN_HOUR;
   }
 
-  /** Returns the first step after an hour. Both end at the same time. */
+  /** Returns the first step after an hour. */
   private int stepAfter(ServiceHistory history, int hour) {
-    return history.length() - (hours() - 1 - hour) * STEPS_OF_AN_HOUR;
+    return history.usage().grid().nearestIndex(containers.hours().epochSecondAt(hour)) + 1;
   }
 
   /** Returns the mean count in some hours. */
