@@ -175,6 +175,15 @@ class NomadStandTest {
     try (Visitors visitors = new Visitors(stand, job, 30)) {
       awaitReplicas(job, 4);
       visitors.awaitAllServed();
+      // A scale-up test lasts three minutes, and the healthy window after it two more.
+      Await.until(
+          "the end of the scale-up test",
+          () ->
+              !stand
+                  .askOptimizer("/applications/-/learner@nomad")
+                  .path("short_reason")
+                  .asText()
+                  .contains("being tried"));
       Await.until(
           "a learned capacity and a measured promise",
           () -> {
