@@ -138,7 +138,6 @@ final class PlayedHistory implements FleetSource {
     hours.put(Measure.MEMORY_REQUEST, peaks(_ -> Size.GIBIBYTE * size.gibibytes()));
     if (index == 0) {
       hours.put(Measure.CPU_LIMIT, peaks(_ -> deployment.limitMultiple() * size.cores()));
-      hours.put(Measure.THREADS, peaks(_ -> service.traits().threads() ? 200 : Double.NaN));
       hours.put(Measure.EVENT_LOOP, peaks(_ -> service.traits().eventLoop() ? 1 : Double.NaN));
     }
     return new Container(part.name(), hours);

@@ -35,8 +35,6 @@ record TrueService(
   /**
    * The marks of a service. They follow from its number, so any 60 in a row have them in equal
    * shares.
-   *
-   * @param threads whether it exports a pool of 200, which may not be its limit
    */
   record Traits(
       double meanCores,
@@ -44,8 +42,7 @@ record TrueService(
       boolean bounded,
       boolean rightSize,
       boolean traced,
-      boolean eventLoop,
-      boolean threads) {
+      boolean eventLoop) {
 
     static Traits of(int number) {
       boolean bounded = number / 3 % 3 == number % 3;
@@ -56,8 +53,7 @@ record TrueService(
           bounded,
           number % 5 == 0,
           number / 3 % 4 == 1,
-          eventLoop,
-          number % 2 == 0);
+          eventLoop);
     }
   }
 

@@ -38,8 +38,6 @@ public record Container(String name, Map<Measure, double[]> hours) {
     HEAP_BYTES,
     /** Above 0 if it runs Go, Python, Ruby or PHP, which do not size a heap by the limit. */
     PLAIN_RUNTIME,
-    /** The threads of its Tomcat or Jetty, or the connections of its pool if those are fewer. */
-    THREADS,
     /** Above 0 if it runs Node.js. */
     EVENT_LOOP,
     /** Above 0 if it is a sidecar among the init containers of a pod. */

@@ -119,7 +119,6 @@ class RealContainersTest {
           .forEach((id, bytes) ->
               gauge("jvm_memory_max_bytes{%s,area=heap,id=%s}".formatted(running, id), bytes));
       gauge("jvm_memory_max_bytes{%s,area=nonheap,id=code}".formatted(running), 200 * MIB);
-      gauge("tomcat_threads_config_max_threads{%s}".formatted(running), 200);
     }
     for (String evicted : List.of("ddddd", "fffff", "ggggg")) {
       gauge(
@@ -159,8 +158,7 @@ class RealContainersTest {
             Measure.PEAK_BYTES, 700 * MIB,
             Measure.MEMORY_REQUEST, 1024 * MIB,
             Measure.MEMORY_LIMIT, 2048 * MIB,
-            Measure.HEAP_BYTES, 320 * MIB,
-            Measure.THREADS, 200.0));
+            Measure.HEAP_BYTES, 320 * MIB));
     assertThat(app.highest(Measure.KILLED)).isNaN();
     assertThat(app.highest(Measure.INIT)).isNaN();
     assertHighest(

@@ -42,12 +42,11 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
           Measure.CPU_LIMIT);
 
   /** A program's own series may name no container, or the sidecar that passes them on. */
-  private static final Set<Measure> OF_THE_LARGEST =
-      Set.of(Measure.HEAP_BYTES, Measure.THREADS, Measure.EVENT_LOOP);
+  private static final Set<Measure> OF_THE_LARGEST = Set.of(Measure.HEAP_BYTES, Measure.EVENT_LOOP);
 
   /** Among several containers, a plain runtime may be that of any. */
   private static final Set<Measure> OF_THE_PROGRAM =
-      Set.of(Measure.HEAP_BYTES, Measure.THREADS, Measure.EVENT_LOOP, Measure.PLAIN_RUNTIME);
+      Set.of(Measure.HEAP_BYTES, Measure.EVENT_LOOP, Measure.PLAIN_RUNTIME);
 
   /** The labels in which a program outside Kubernetes has the name of its workload. */
   private static final List<String> NAME_LABELS =
@@ -57,13 +56,6 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
       List.of("jvm_memory_max_bytes", "jvm_memory_bytes_max", "jvm_memory_limit_bytes");
 
   private static final String OF_THE_HEAP = "area=~\"heap|\",jvm_memory_type=~\"heap|\"";
-
-  private static final List<String> THREADS =
-      List.of(
-          "tomcat_threads_config_max_threads",
-          "jetty_threads_config_max",
-          "hikaricp_connections_max",
-          "jdbc_connections_max");
 
   private static final List<String> PLAIN_RUNTIMES =
       List.of(
@@ -100,7 +92,6 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
             "max",
             "sum without (id,pool,jvm_memory_pool_name) (%s > 0)"
                 .formatted(exported(HEAPS, OF_THE_HEAP))));
-    queries.put(Measure.THREADS, by("min", exported(THREADS, "")));
     queries.put(Measure.EVENT_LOOP, by("count", exported(NODE, "")));
     if (workload.kind().isOfKubernetes()) {
       queries.putAll(ofPods());

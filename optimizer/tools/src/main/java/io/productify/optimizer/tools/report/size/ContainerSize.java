@@ -26,9 +26,6 @@ public record ContainerSize(Container container, CpuUse use, Workload workload, 
   /** The peaks of a replica recur up to this percentile of the hours. */
   private static final double RECURRING = 90;
 
-  /** A use that so many hours have had is no false sample. */
-  private static final int CONFIRMING_HOURS = 3;
-
   private static final int DAY = 24;
   private static final int FEWEST_HOURS = 3 * DAY;
 
@@ -54,7 +51,7 @@ public record ContainerSize(Container container, CpuUse use, Workload workload, 
     double recurring = peak > 0 && used > 0 ? peak * Math.min(1, used / use.at(served)) : 0;
     double needed = Math.max(used / Slowness.SAFE_UTILIZATION, recurring);
     // A size that has held the served rate is not raised for a margin alone.
-    boolean fits = Double.isInfinite(room) || (rate <= served && used <= presentCores());
+    boolean fits = Double.isInfinite(room) || used <= presentCores();
     return bounded(
         fits || needed <= presentCores()
             ? Math.min(presentCores(), room * Math.max(LEAST_CORES / 2, needed))
@@ -124,40 +121,8 @@ public record ContainerSize(Container container, CpuUse use, Workload workload, 
     return container.name().matches("connect-proxy-.*|consul-dataplane|vault-agent|daprd");
   }
 
-  /** Returns the rate at which it comes near its limit; infinite without one. */
-  public double rateAtItsLimit() {
-    double rate = use.rateAt(Slowness.SAFE_UTILIZATION * container.now(Measure.CPU_LIMIT));
-    return Double.isNaN(rate) ? Double.POSITIVE_INFINITY : rate;
-  }
-
-  /**
-   * Returns the highest rate that it has shown the cores and the threads for; 0 without such
-   * evidence, or for a single event loop.
-   *
-   * @param seconds the response time at its peaks
-   */
-  public double highestRate(double seconds) {
-    double[] peaks = container.known(Measure.PEAK_CORES).sorted().toArray();
-    if (peaks.length < CONFIRMING_HOURS || container.highest(Measure.EVENT_LOOP) > 0) {
-      return 0;
-    }
-    double rate =
-        Math.min(
-            use.rateAt(Slowness.SAFE_UTILIZATION * peaks[peaks.length - CONFIRMING_HOURS]),
-            Slowness.SAFE_UTILIZATION * container.now(Measure.THREADS) / seconds);
-    return rate > 0 ? rate : 0;
-  }
-
-  /**
-   * Returns its memory.
-   *
-   * @param rate one above all that it has served; else 0
-   */
-  public double gibibytes(double rate) {
-    double usual =
-        new Percentile(RECURRING).evaluate(container.known(Measure.PEAK_CORES).toArray());
-    double more = rate > 0 && use.at(rate) > usual ? use.at(rate) - usual : 0;
-    return isInjected() ? presentGibibytes() : memory().bytes(more) / Size.GIBIBYTE;
+  public double gibibytes() {
+    return isInjected() ? presentGibibytes() : memory().bytes() / Size.GIBIBYTE;
   }
 
   /** Returns the bytes at which it is killed if it has a size. */

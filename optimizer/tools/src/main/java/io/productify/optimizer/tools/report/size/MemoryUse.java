@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.descriptive.rank.Median;
-import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /**
  * The memory that a container needs: its peak with a margin, and room for a whole heap. The margins
@@ -36,14 +35,10 @@ public record MemoryUse(Container container, int hours, boolean killedAtItsSize)
   /** A peak of the last day that exceeds all earlier ones by this factor has not settled. */
   private static final double NEW_PEAK = 1.05;
 
-  /**
-   * Returns the bytes to request.
-   *
-   * @param moreCores what it is to use beyond the cores that it has used in its busiest hour
-   */
-  public double bytes(double moreCores) {
+  /** Returns the bytes to request. */
+  public double bytes() {
     double present = container.now(Measure.MEMORY_REQUEST);
-    double peak = container.highest(Measure.PEAK_BYTES) + Math.max(0, moreCores * bytesPerCore());
+    double peak = container.highest(Measure.PEAK_BYTES);
     double heap = container.highest(Measure.HEAP_BYTES);
     double forHeap = heap > 0 ? Math.max(HEAP_MARGIN * heap, heap + LEAST_HEAP_MARGIN_BYTES) : 0;
     double needed =
@@ -56,14 +51,6 @@ public record MemoryUse(Container container, int hours, boolean killedAtItsSize)
     double limit = killedAtItsSize ? Double.NaN : container.now(Measure.MEMORY_LIMIT);
     double wanted = whyItStays().isPresent() ? Math.max(present, rounded) : rounded;
     return limit > 0 ? Math.min(wanted, limit) : wanted;
-  }
-
-  private double bytesPerCore() {
-    SimpleRegression line = new SimpleRegression();
-    IntStream.range(0, hours)
-        .filter(hour -> container.at(Measure.PEAK_CORES, hour) >= 0 && peak(hour) > 0)
-        .forEach(hour -> line.addData(container.at(Measure.PEAK_CORES, hour), peak(hour)));
-    return line.getSlope() > 0 ? line.getSlope() : 0;
   }
 
   /** Returns why its memory must not be lowered; empty if it may. */

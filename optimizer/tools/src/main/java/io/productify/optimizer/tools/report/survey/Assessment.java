@@ -306,8 +306,7 @@ final class Assessment {
             offered,
             Math.min(past.replicaHoursPerWeek(), planned.replicaHoursPerWeek()),
             unit,
-            options.selection().scales(match),
-            signOfALimit(past).isEmpty());
+            options.selection().scales(match));
     // A plan that is in doubt, or one for GPUs, tells nothing of the CPU that a replica needs.
     boolean followsThePlan = !losesRequests && unit != LoadUnit.TOKENS;
     return ServiceReport.of(match, verdict, "")

@@ -16,15 +16,13 @@ import java.util.stream.IntStream;
  * @param offered the load of each step
  * @param hoursPerWeek the planned ones of the present size
  * @param scales whether the user has said so
- * @param mayServeMore whether nothing shows a limit at the served rate
  */
 record RescaledReplay(
     Savings savings,
     IntToDoubleFunction offered,
     double hoursPerWeek,
     LoadUnit unit,
-    boolean scales,
-    boolean mayServeMore) {
+    boolean scales) {
 
   private static final int HOUR = ServiceHistory.DAY / 24;
 

@@ -11,7 +11,6 @@ import io.productify.optimizer.tools.report.size.Size;
 import io.productify.optimizer.tools.report.size.SizeAdvice;
 import io.productify.optimizer.tools.report.size.SizePatch;
 import io.productify.optimizer.tools.report.survey.RescaledReplay.Counts;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -25,8 +24,8 @@ import java.util.stream.Stream;
  * Chooses the size of a replica together with its count. It tries some rates of a replica, gives
  * each container the CPU for that rate, and takes the cheapest size that keeps the SLO.
  *
- * <p>No rate exceeds the served one unless a replica has shown that it can use more cores. So a
- * size only takes away CPU that nothing has used, and needs no load test.
+ * <p>No rate exceeds the served one, because no history shows the pool or the lock that is full
+ * next. So a size needs no load test.
  */
 final class Sizing {
 
@@ -34,7 +33,7 @@ final class Sizing {
   private static final double LEAST_SAVING = 0.1;
 
   /** The rates to try, as multiples of the served one. */
-  private static final double[] RATES = {0.35, 0.5, 0.7, 1, 1.25, 1.6, 2};
+  private static final double[] RATES = {0.25, 0.35, 0.5, 0.6, 0.7, 0.85, 1};
 
   /**
    * The CPU to try at the served rate, as multiples of its need, if not all of it follows the load.
@@ -121,20 +120,19 @@ final class Sizing {
   private List<Size> forThePeaks() {
     return sizes(
         each -> history.containers().hpa().isPresent() ? each.presentCores() : each.coresForPeaks(),
-        each -> gibibytes(each, 0));
+        this::gibibytes);
   }
 
-  private double gibibytes(ContainerSize container, double rate) {
-    return spec.memoryTargetBytes() > 0 ? container.presentGibibytes() : container.gibibytes(rate);
+  private double gibibytes(ContainerSize container) {
+    return spec.memoryTargetBytes() > 0 ? container.presentGibibytes() : container.gibibytes();
   }
 
   private Stream<Candidate> withCounts(RescaledReplay replay) {
     double served = replay.servedRate();
     double lowest = replay.unit() == LoadUnit.REQUESTS && followsASmallerSize() ? 0 : served;
-    double highest = Math.max(served, highestRate(replay));
     return Stream.concat(
         DoubleStream.of(RATES)
-            .map(factor -> Math.clamp(factor * served, lowest, highest))
+            .map(factor -> Math.max(factor * served, lowest))
             .distinct()
             .boxed()
             .flatMap(rate -> candidates(replay, rate, 1)),
@@ -144,16 +142,6 @@ final class Sizing {
   /** Any other autoscaler, or a fixed count, would give a smaller replica the load of today's. */
   private boolean followsASmallerSize() {
     return history.containers().hpa().map(SizePatch::isPatchable).orElse(options.scaledByPlans());
-  }
-
-  /** Returns the rate for which there is evidence of both free threads and usable cores. */
-  private double highestRate(RescaledReplay replay) {
-    double seconds = secondsAtThePeaks(replay.history());
-    return replay.unit() == LoadUnit.REQUESTS && replay.mayServeMore()
-        ? containers.stream()
-            .mapToDouble(ContainerSize::rateAtItsLimit)
-            .reduce(main().highestRate(seconds), Math::min)
-        : 0;
   }
 
   /** A lower limit of the memory may need more replicas, so the present memory is tried too. */
@@ -168,7 +156,7 @@ final class Sizing {
     double factor = forTheTarget > room ? forTheTarget : room;
     ToDoubleFunction<ContainerSize> cores = each -> each.cores(rate, served, factor);
     Counts counts = replay.at(rate, Optional.empty());
-    List<Size> sizes = sizes(cores, each -> gibibytes(each, rate > served ? rate : 0));
+    List<Size> sizes = sizes(cores, this::gibibytes);
     double limit =
         IntStream.range(0, sizes.size())
             .mapToDouble(i -> containers.get(i).memoryLimit(sizes.get(i)))
@@ -282,30 +270,19 @@ final class Sizing {
         conditions(best, replay));
   }
 
-  /** Returns what no series shows, and what must be true for a change. */
+  /** Returns what to do about an autoscaler that no series shows. */
   private List<String> conditions(Candidate best, RescaledReplay replay) {
-    ServiceHistory past = replay.history();
+    if (!replay.history().isAutoscaled()
+        || history.containers().hpa().isPresent()
+        || options.scaledByPlans()) {
+      return List.of();
+    }
     Size next = Size.sum(best.sizes);
-    List<String> conditions = new ArrayList<>();
-    if (past.isAutoscaled() && history.containers().hpa().isEmpty() && !options.scaledByPlans()) {
-      conditions.add(
-          "If an autoscaler aims at a share of its CPU or its memory, multiply that by %s or %s."
-              .formatted(
-                  TextTable.decimal(present().cores() / next.cores(), 2),
-                  TextTable.decimal(present().gibibytes() / next.gibibytes(), 2)));
-    }
-    if (best.rate > replay.servedRate()) {
-      conditions.add(
-          "Each of its pools must hold %d requests at once."
-              .formatted(
-                  (int)
-                      Math.ceil(best.rate * secondsAtThePeaks(past) / Slowness.SAFE_UTILIZATION)));
-    }
-    return conditions;
-  }
-
-  private static double secondsAtThePeaks(ServiceHistory past) {
-    return past.atHighest(past::load, past::responseSeconds);
+    return List.of(
+        "If an autoscaler has a target in percent, multiply it by %s for CPU, and by %s for memory."
+            .formatted(
+                TextTable.decimal(present().cores() / next.cores(), 2),
+                TextTable.decimal(present().gibibytes() / next.gibibytes(), 2)));
   }
 
   private List<String> notes(boolean replayed) {

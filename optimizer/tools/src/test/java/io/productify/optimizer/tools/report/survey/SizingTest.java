@@ -53,7 +53,6 @@ class SizingTest {
   private IntToDoubleFunction otherCores = _ -> 0;
   private IntToDoubleFunction failed = _ -> 0;
   private boolean replayed = true;
-  private boolean mayServeMore = true;
 
   SizingTest() {
     set(Measure.CPU_REQUEST, 2);
@@ -139,9 +138,7 @@ class SizingTest {
             sizes,
             options())
         .advice(
-            Optional.of(
-                    new RescaledReplay(
-                        savings, this::load, hours, LoadUnit.REQUESTS, false, mayServeMore))
+            Optional.of(new RescaledReplay(savings, this::load, hours, LoadUnit.REQUESTS, false))
                 .filter(_ -> replayed));
   }
 
@@ -246,28 +243,15 @@ class SizingTest {
     assertThat(words()).contains("its HPA scales by it");
   }
 
+  /** A nightly job has used many cores, which says nothing of a pool of connections. */
   @ParameterizedTest
-  @CsvSource({
-    "200, 1.5, 0, true, 80",
-    "200, 0.8, 0, true, 62",
-    "200, 0.42, 0, true, 40",
-    "6, 1.5, 0, true, 48",
-    "NaN, 1.5, 0, true, 40",
-    "200, 1.5, 1, true, 40",
-    "200, 1.5, 0, false, 40"
-  })
-  void aReplicaServesMoreOnlyWithFreeThreadsAndCoresThatItHasUsed(
-      double threads, double usedCores, double eventLoop, boolean noSignOfALimit, double most) {
-    set(Measure.CPU_REQUEST, 0.53);
-    set(Measure.THREADS, threads);
+  @CsvSource({"0.53", "2"})
+  void noSizeGivesAReplicaMoreThanItHasServed(double cores) {
     replicas = 100;
-    set(Measure.EVENT_LOOP, eventLoop);
-    app.put(Measure.PEAK_CORES, hours(hour -> hour % 100 == 0 ? usedCores : 0.3));
-    mayServeMore = noSignOfALimit;
+    set(Measure.CPU_REQUEST, cores);
+    app.put(Measure.PEAK_CORES, hours(hour -> hour % 24 == 0 ? 1.5 : 0.3));
 
-    assertThat(change().rate()).isBetween(Math.max(SERVED, 0.8 * most), most + 0.1);
-    assertThat(change().after().cores())
-        .isCloseTo((0.02 + 0.01 * change().rate()) / 0.8, within(0.08));
+    assertThat(change().rate()).isEqualTo(SERVED);
   }
 
   @Test
@@ -360,25 +344,6 @@ class SizingTest {
   }
 
   @Test
-  void aSidecarAtItsLimitBoundsTheRateAndAHigherOneNamesItsCondition() {
-    set(Measure.CPU_REQUEST, 0.53);
-    set(Measure.THREADS, 200);
-    app.put(Measure.PEAK_CORES, hours(hour -> hour % 100 == 0 ? 1.5 : 0.3));
-    sidecars.add(
-        new Container(
-            "vault-agent",
-            Map.of(
-                Measure.CPU_REQUEST, hours(_ -> 0.075),
-                Measure.CPU_LIMIT, hours(_ -> 0.075),
-                Measure.CORES, hours(hour -> 0.001 * ofTheHour(hour, this::load)))));
-
-    assertThat(change().rate()).as("0.06 cores").isCloseTo(60, within(0.1));
-    assertThat(change().patch())
-        .startsWith("# Each of its pools must hold 8 requests at once.")
-        .doesNotContain("vault");
-  }
-
-  @Test
   void aTaskOfNomadHasMegahertzAndItsNameStaysText() {
     kind = Kind.NOMAD;
     name = "a\"${b}";
@@ -421,6 +386,7 @@ class SizingTest {
                   Measure.INIT, hours(_ -> 1),
                   Measure.CORES, hours(hour -> 0.001 * ofTheHour(hour, this::load)))));
     }
+    sidecars.add(new Container("vault-agent", sidecars.getFirst().hours()));
     sidecars.add(new Container("unsized", Map.of()));
 
     assertThat(change().patch())
@@ -428,7 +394,7 @@ class SizingTest {
             "sidecar.istio.io/proxyCPU: 50m",
             "sidecar.istio.io/proxyCPULimit: 2000m",
             "initContainers:\n        - name: \"logs\"\n          resources: {requests: {cpu: 50m, memory: 72Mi}}")
-        .doesNotContain("istio-proxy", "unsized");
+        .doesNotContain("istio-proxy", "vault-agent", "unsized");
     assertThat(words())
         .contains(
             "logs: 0.05 CPU instead of 0.5 and 72 MiB instead of 256", "unsized is not lowered");
