@@ -63,23 +63,30 @@ class OutageTest {
   void withoutTheOptimizerThePluginHoldsTheCount() {
     awaitFreshPlan(shop);
     stage.optimizer.kill();
-    int killed = agent.log().mark();
-    stage.exporter.load(shop, 50);
-    Await.until("the end of the last plan", () -> !held(killed).isEmpty());
-    int calls = stage.cluster.calls(shop).size();
-    Await.until("three evaluations without a plan", () -> held(killed).size() >= 3);
-    assertThat(held(killed))
-        .allSatisfy(line -> {
-          assertThat(line.reason()).containsPattern("holding (the )?" + line.to());
-          assertThat(line.to()).isGreaterThanOrEqualTo(line.from());
-        });
-    assertThat(stage.cluster.calls(shop).stream().skip(calls))
-        .allMatch(call -> call.count().orElse(call.before()) >= call.before());
+    try {
+      int killed = agent.log().mark();
+      stage.exporter.load(shop, 50);
+      Await.until("the end of the last plan", () -> !held(killed).isEmpty());
+      int calls = stage.cluster.calls(shop).size();
+      Await.until("three evaluations without a plan", () -> held(killed).size() >= 3);
+      assertThat(held(killed)).allSatisfy(OutageTest::assertNoFewer);
+      assertThat(stage.cluster.calls(shop).stream().skip(calls))
+          .allMatch(call -> call.count().orElse(call.before()) >= call.before());
+    } finally {
+      stage.optimizer.restart();
+    }
 
     stage.exporter.load(shop, 950);
-    stage.optimizer.restart();
     awaitFreshPlan(shop);
     stage.awaitCount(shop, count -> count >= 9);
+  }
+
+  /** The last plan may have seen less load than the plugin now reads itself. */
+  private static void assertNoFewer(EvaluationLine line) {
+    assertThat(line.meta()).contains("source:fallback");
+    assertThat(line.to()).isGreaterThanOrEqualTo(line.from());
+    assertThat(line.reason())
+        .containsPattern("(holding (the )?|raised for the load to )" + line.to());
   }
 
   private static List<EvaluationLine> held(int mark) {
@@ -92,14 +99,16 @@ class OutageTest {
   void withoutMetricsTheCountIsHeld() {
     awaitFreshPlan(hasty);
     stage.prometheus.kill();
-    EvaluationLine held =
-        agent.awaitEvaluation(
-            hasty, agent.log().mark(), line -> line.reason().contains("503 metrics_unavailable"));
-    assertThat(held.meta()).contains("source:fallback");
-    assertThat(held.to()).isGreaterThanOrEqualTo(held.from());
-    assertThat(held.reason()).containsPattern("holding (the )?" + held.to());
+    try {
+      assertNoFewer(
+          agent.awaitEvaluation(
+              hasty,
+              agent.log().mark(),
+              line -> line.reason().contains("503 metrics_unavailable")));
+    } finally {
+      stage.prometheus.restart();
+    }
 
-    stage.prometheus.restart();
     stage.exporter.load(hasty, 950);
     awaitFreshPlan(hasty);
     stage.awaitCount(hasty, count -> count >= 9);

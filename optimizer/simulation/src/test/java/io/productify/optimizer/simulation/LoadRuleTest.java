@@ -3,11 +3,13 @@ package io.productify.optimizer.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.control.LoadRule;
+import io.productify.optimizer.pipeline.Decision;
 import io.productify.optimizer.pipeline.outage.LoadRules;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.service.ServiceProfile;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -53,6 +55,16 @@ class LoadRuleTest {
       counted = step.traffic().counted().requests();
     }
     return timeline;
+  }
+
+  @Test
+  void theNoiseOfASteadyLoadRaisesNothing() {
+    Decision last = doubling(600, 1).limits(1, 8).start().play("1500s").lastDecision();
+    LoadRule rule = LoadRules.of(last, "load").orElseThrow();
+    double load = last.load().orElseThrow().collected().load().latest();
+
+    assertThat(load / 8).as("over 80 % of 14").isGreaterThan(11.2);
+    assertThat(1.03 * load / rule.perReplica()).isBetween(7.0, 8.0);
   }
 
   @ParameterizedTest

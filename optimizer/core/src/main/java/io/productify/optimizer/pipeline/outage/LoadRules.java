@@ -15,6 +15,9 @@ import java.util.Optional;
 /** Derives from a plan the rule by which its caller follows a rising load. */
 public final class LoadRules {
 
+  /** A steady load is measured up to this factor above the value that a plan has read. */
+  private static final double NOISE = 1.05;
+
   private LoadRules() {}
 
   /** Tells whether the caller's last rule stays, because there was no plan and no pause. */
@@ -57,7 +60,7 @@ public final class LoadRules {
     int count = Math.max(1, decision.desired()[0]);
     int spare = Math.min(count - 1, decision.parameters().spareReplicas().within(count));
     double latest = decision.cpu().map(CpuFigures::used).orElse(load.collected().load().latest());
-    double present = latest / (count - spare);
+    double present = NOISE * latest / (count - spare);
     Instant pauseEnd = decision.parameters().pause().upUntil();
     return Optional.of(
         new LoadRule(
