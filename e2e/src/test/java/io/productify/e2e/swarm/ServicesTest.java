@@ -111,7 +111,7 @@ class ServicesTest {
         "released",
         "--replicas 2 --update-monitor 1s "
             + LOADED
-            + "+policy=quick +min_replicas=2 +max_replicas=5");
+            + "+policy=quick +min_replicas=2 +max_replicas=3");
     daemon.settle("released", 2);
 
     daemon.run(0, "prepare-deploy released --hold=1h");
