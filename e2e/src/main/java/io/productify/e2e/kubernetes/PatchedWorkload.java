@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** A Deployment of the namespace {@code default}, which gets the patch that a report prints. */
-record PatchedDeployment(ControlPlane plane, String name) {
+/** A workload of the namespace {@code default}, which gets the patch that a report prints. */
+record PatchedWorkload(ControlPlane plane, String name) {
 
   /** Runs the report and then its patch in a shell, and returns the change that it has advised. */
   Json follow(PrometheusServer prometheus, Instant end) {
@@ -45,7 +45,7 @@ record PatchedDeployment(ControlPlane plane, String name) {
     return change;
   }
 
-  /** Returns the containers of its template. */
+  /** Returns the containers in the template of a Deployment. */
   List<Json> containers() {
     return plane
         .api

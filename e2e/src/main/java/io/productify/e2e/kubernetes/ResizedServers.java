@@ -69,7 +69,7 @@ public final class ResizedServers {
       Instant end = Instant.now().truncatedTo(ChronoUnit.MINUTES);
       measure(kind).write(prometheus, end);
       plane.apply(DEPLOYMENT.formatted(name)).orThrow();
-      PatchedDeployment deployment = new PatchedDeployment(plane, name);
+      PatchedWorkload deployment = new PatchedWorkload(plane, name);
       double rate = deployment.follow(prometheus, end).decimal("rate").orElseThrow();
       judge(kind, deployment.containers().getFirst().at("resources/requests"), rate);
     }

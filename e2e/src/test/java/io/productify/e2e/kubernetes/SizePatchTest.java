@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.client.Json;
 import io.productify.e2e.parts.Parts;
 import io.productify.e2e.parts.PrometheusServer;
+import io.productify.e2e.parts.SampleWriter;
 import io.productify.e2e.parts.Scene;
 import io.productify.e2e.parts.SizedHistory;
 import io.productify.e2e.process.FreePorts;
@@ -48,6 +49,70 @@ class SizePatchTest {
 
   private static final String HPA = "kube_horizontalpodautoscaler_%s,horizontalpodautoscaler=front";
 
+  private static final String CRON_JOB =
+      """
+      apiVersion: batch/v1
+      kind: CronJob
+      metadata: {name: backup}
+      spec:
+        schedule: "0 3 * * *"
+        jobTemplate:
+          spec:
+            template:
+              spec:
+                restartPolicy: Never
+                containers:
+                  - {name: dump, image: dump, resources: {requests: {cpu: 2, memory: 1Gi}}}
+      """;
+
+  /** Each run takes half an hour, with 0.4 cores and 400 MiB. */
+  private static void writeDailyRuns(PrometheusServer prometheus, Instant end) throws Exception {
+    SampleWriter writer = new SampleWriter(prometheus.address());
+    for (int day = 0; day < 9; day++) {
+      long start = end.minus(Duration.ofHours(24L * day + 5)).getEpochSecond();
+      String pod = "namespace=default,pod=backup-%d-bbbbb".formatted(start / 60);
+      String dump = pod + ",container=dump";
+      String requests = "kube_pod_container_resource_requests";
+      SampleWriter.Series cpu = writer.series("container_cpu_usage_seconds_total", dump);
+      SampleWriter.Series memory = writer.series("container_memory_working_set_bytes", dump);
+      SampleWriter.Series cores = writer.series(requests, dump + ",resource=cpu");
+      SampleWriter.Series bytes = writer.series(requests, dump + ",resource=memory");
+      for (long age = 0; age < 1800; age += 60) {
+        cpu.add(start + age, 0.4 * (double) age);
+        memory.add(start + age, 400 << 20);
+        cores.add(start + age, 2);
+        bytes.add(start + age, 1 << 30);
+      }
+      writer
+          .series("kube_pod_owner", pod + ",owner_kind=Job,owner_name=backup-" + start / 60)
+          .add(end.getEpochSecond() - 300, 1);
+    }
+    writer.write();
+  }
+
+  @Test
+  void aCronJobGetsTheSizeOfItsRuns() throws Exception {
+    try (Scene scene = new Scene(Parts.fromSystemProperties(), "kubernetes-job-size")) {
+      ControlPlane plane = new ControlPlane(scene);
+      plane.apply(CRON_JOB).orThrow();
+      PrometheusServer prometheus =
+          PrometheusServer.start(scene, "prometheus", FreePorts.next(), Duration.ofSeconds(60));
+      Instant end = Instant.now().truncatedTo(ChronoUnit.HOURS);
+      writeDailyRuns(prometheus, end.plusSeconds(60));
+
+      new PatchedWorkload(plane, "backup").follow(prometheus, end);
+
+      Json dump =
+          plane
+              .api
+              .get("/apis/batch/v1/namespaces/default/cronjobs/backup")
+              .list("spec/jobTemplate/spec/template/spec/containers")
+              .getFirst();
+      assertThat(dump.text("resources/requests/cpu")).as("0.4 cores are 80 %").isEqualTo("500m");
+      assertThat(dump.text("resources/requests/memory")).isEqualTo("460Mi");
+    }
+  }
+
   @Test
   void thePatchChangesTheRequestsAndTheTargetOfTheHpaAndNothingElse() throws Exception {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "kubernetes-size")) {
@@ -73,7 +138,7 @@ class SizePatchTest {
                       + ",metric_name=cpu,metric_target_type=utilization",
                   50.0))
           .write(prometheus, end);
-      PatchedDeployment shop = new PatchedDeployment(plane, "shop");
+      PatchedWorkload shop = new PatchedWorkload(plane, "shop");
 
       Json change = shop.follow(prometheus, end);
 

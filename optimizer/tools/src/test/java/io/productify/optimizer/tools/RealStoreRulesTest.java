@@ -362,6 +362,7 @@ class RealStoreRulesTest {
             .counter("traefik_router_requests_total{service=shop}", 5)
             .gauge("kube_deployment_status_replicas_available{namespace=prod,deployment=shop}", 3)
             .gauge("kube_statefulset_status_replicas_ready{namespace=prod,statefulset=cart}", 3)
+            .gauge("kube_pod_owner{namespace=prod,owner_kind=Job,owner_name=dump-29460130}", 1)
             .counter("traefik_router_requests_total{service=cart}", 5)
             .counter("traefik_router_requests_total{service=stall@swarm}", 5)
             .gauge("container_last_seen{container_label_com_docker_swarm_service_name=stall}", 2e9)
@@ -476,7 +477,7 @@ class RealStoreRulesTest {
             "backtest --trace prometheus --load traefik:shop --step-seconds 900 --capacity 100 --engine exact"
                 + span,
             "calibrate --group web --load traefik:shop" + span,
-            "report --name shop,cart,till,stall --queries-per-second 100 --out "
+            "report --name shop,cart,till,stall,dump --queries-per-second 100 --out "
                 + folder.resolve("report")
                 + span)) {
       int before = sent.size();

@@ -159,7 +159,10 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
   @Override
   public Containers containers(Workload workload, TimeGrid hours) {
     WorkloadQueries ofWorkload = new WorkloadQueries(workload, scope);
-    ContainerQueries queries = new ContainerQueries(containers(ofWorkload), workload);
+    CpuSeries series = containers(ofWorkload);
+    ContainerQueries queries =
+        new ContainerQueries(
+            workload.kind() == Workload.Kind.JOB ? series.ofRuns() : series, workload);
     Map<String, String> named = queries.named();
     ofWorkload.cpuTarget().ifPresent(query -> named.put(CPU_TARGET, query));
     PrometheusAnswer answer = readHours(named, hours);

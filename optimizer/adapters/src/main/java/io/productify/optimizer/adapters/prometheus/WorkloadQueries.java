@@ -146,7 +146,12 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
 
   /** Returns the target whose load is the CPU of this workload. */
   ScalingTarget cpu() {
-    String job = workload.kind() == Kind.NOMAD ? workload.name() : nameLabel(workload.kind());
+    String job =
+        switch (workload.orchestrator()) {
+          case KUBERNETES -> workload.resource();
+          case NOMAD -> workload.name();
+          case SWARM -> SWARM_SERVICE;
+        };
     List<LabelMatcher> cluster =
         workload.cluster().isEmpty() ? List.of() : List.of(equal(CLUSTER, workload.cluster()));
     return ScalingTarget.of(
@@ -164,8 +169,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
   static Workload workloadOf(Kind kind, SampleSeries series) {
     UnaryOperator<String> own = label -> ownLabel(series, label);
     String name = own.apply(nameLabel(kind));
-    String parent =
-        name.replaceFirst(kind == Kind.JOB ? "-\\d{8,}$" : "/(periodic|dispatch)-.*", "");
+    String parent = name.replaceFirst(kind == Kind.JOB ? "-\\d{8,}$" : CpuSeries.RUN_OF_A_JOB, "");
     return new Workload(
         parent.equals(name) ? kind : Kind.JOB,
         series.label(CLUSTER),
@@ -303,7 +307,7 @@ record WorkloadQueries(Workload workload, List<LabelMatcher> scope) {
   /** Returns the percentage of the CPU request at which its HPA aims; empty without HPAs. */
   Optional<String> cpuTarget() {
     return Optional.of("max by (%s) %s".formatted(HPA_NAME, target("cpu", "utilization")))
-        .filter(any -> workload.kind().isOfKubernetes() && workload.kind().isScalable());
+        .filter(any -> workload.isOfKubernetes() && workload.kind().isScalable());
   }
 
   private String target(String metric, String type) {

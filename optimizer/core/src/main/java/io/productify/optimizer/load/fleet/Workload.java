@@ -32,10 +32,6 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
     public boolean isScalable() {
       return this != DAEMONSET && this != JOB;
     }
-
-    public boolean isOfKubernetes() {
-      return this != NOMAD && this != SWARM;
-    }
   }
 
   /**
@@ -107,16 +103,28 @@ public record Workload(Kind kind, String cluster, String namespace, String name,
     }
   }
 
+  public Orchestrator orchestrator() {
+    return switch (kind) {
+      case DEPLOYMENT, STATEFULSET, DAEMONSET -> Orchestrator.KUBERNETES;
+      case JOB -> group.isEmpty() ? Orchestrator.KUBERNETES : Orchestrator.NOMAD;
+      case NOMAD -> Orchestrator.NOMAD;
+      case SWARM -> Orchestrator.SWARM;
+    };
+  }
+
+  public boolean isOfKubernetes() {
+    return orchestrator() == Orchestrator.KUBERNETES;
+  }
+
   /** Returns its CPU as a load. */
   public FoundLoad cpu() {
-    Orchestrator orchestrator =
-        switch (kind) {
-          case DEPLOYMENT, STATEFULSET, DAEMONSET, JOB -> Orchestrator.KUBERNETES;
-          case NOMAD -> Orchestrator.NOMAD;
-          case SWARM -> Orchestrator.SWARM;
-        };
     return new FoundLoad(
-        NamedLoad.cpu(orchestrator), namespace, List.of(), 0, OptionalInt.empty(), false);
+        NamedLoad.cpu(orchestrator()), namespace, List.of(), 0, OptionalInt.empty(), false);
+  }
+
+  /** Returns its kind as kubectl writes it. Only a job that recurs has a history. */
+  public String resource() {
+    return kind == Kind.JOB ? "cronjob" : kind.name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns its name in options and reports, such as {@code deployment/prod/shop}. */

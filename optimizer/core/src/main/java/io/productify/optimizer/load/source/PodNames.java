@@ -1,5 +1,6 @@
 package io.productify.optimizer.load.source;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -23,6 +24,9 @@ public record PodNames(String kind, String workload) {
 
   private static final String ORDINAL = "-[0-9]+";
 
+  /** The minute of a run, of which a long name leaves five digits, and the index of a pod. */
+  private static final String SCHEDULED = "-[23][0-9]{4,7}(?:-[0-9]+)?-?" + LETTER + "{5}";
+
   /** Kubernetes cuts the name of a pod to so many letters before its random end. */
   private static final int LONGEST_PREFIX = 58;
 
@@ -33,13 +37,15 @@ public record PodNames(String kind, String workload) {
     return switch (kind) {
       case "deployment", "rollout" -> HASHED;
       case "statefulset" -> ORDINAL;
+      case "cronjob" -> SCHEDULED;
       case "replicaset", "replicationcontroller", "cloneset" -> RANDOM;
       default -> "(?:%s|%s|%s)".formatted(HASHED, RANDOM, ORDINAL);
     };
   }
 
   public boolean isCut() {
-    return !ending().equals(ORDINAL) && workload.length() + LONGEST_HASH > LONGEST_PREFIX;
+    return !List.of(ORDINAL, SCHEDULED).contains(ending())
+        && workload.length() + LONGEST_HASH > LONGEST_PREFIX;
   }
 
   /**

@@ -50,8 +50,10 @@ public record SizeWords(SizeAdvice advice, ReportOptions.Price price, ZoneId zon
   }
 
   static String replicas(Change change) {
-    return ReportWords.range(change.fewestReplicas(), change.mostReplicas())
-        + (change.mostReplicas() == 1 ? " replica" : " replicas");
+    // A job may run for less than half of each hour.
+    double most = Math.max(1, change.mostReplicas());
+    return ReportWords.range(change.fewestReplicas(), most)
+        + (most == 1 ? " replica" : " replicas");
   }
 
   static String fromTo(Size before, Size after) {

@@ -224,6 +224,52 @@ class RealContainersTest {
     assertThat(read.getLast().highest(Measure.CPU_LIMIT)).isNaN();
   }
 
+  /** Writes the samples of a run of 20 minutes that has ended 90 minutes ago. */
+  private void run(String name, LongToDoubleFunction valueAtAge) {
+    for (long age = 0; age < 1200; age += 30) {
+      series.scraped(name, NOW.getEpochSecond() - 6610 + age, valueAtAge.applyAsDouble(age));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource(Store.TESTED)
+  void theLastRunOfACronJobStandsWithItsStart(Store store, @TempDir Path directory)
+      throws IOException, InterruptedException {
+    String pod = "namespace=prod,pod=backup-29460130-bbbbb,container=dump";
+    run(
+        "container_cpu_usage_seconds_total{%s}".formatted(pod),
+        age -> 0.5 * (double) Math.min(120, age));
+    run("container_memory_working_set_bytes{%s}".formatted(pod), _ -> 200 * MIB);
+    run("kube_pod_container_resource_requests{%s,resource=cpu}".formatted(pod), _ -> 2);
+    cpu("namespace=prod,pod=backup-6d4f8b7c9d-bbbbb,container=of-a-deployment", 3);
+
+    List<Container> read =
+        read(store, directory, new Workload(Workload.Kind.JOB, "", "prod", "backup", "")).all();
+
+    assertThat(read).extracting(Container::name).containsExactly("dump");
+    assertThat(read.getFirst().now(Measure.CPU_REQUEST)).isEqualTo(2);
+    assertThat(read.getFirst().now(Measure.REPLICAS)).isZero();
+    assertThat(read.getFirst().highest(Measure.REPLICAS)).isCloseTo(1 / 3.0, within(0.1));
+    assertHighest(read.getFirst(), Map.of(Measure.PEAK_CORES, 0.5, Measure.PEAK_BYTES, 200 * MIB));
+  }
+
+  @ParameterizedTest
+  @MethodSource(Store.TESTED)
+  void theRunsOfAPeriodicJobOfNomadAreOneHistory(Store store, @TempDir Path directory)
+      throws IOException, InterruptedException {
+    String metric =
+        "nomad_client_allocs_%s{job=nomad,exported_job=backup/periodic-1767607790,namespace=default,task_group=all,alloc_id=a,task=dump}";
+    run(metric.formatted("cpu_total_ticks"), age -> age == 60 ? 1000 : 100);
+    run(metric.formatted("cpu_allocated"), _ -> 5000);
+
+    List<Container> read =
+        read(store, directory, new Workload(Workload.Kind.JOB, "", "default", "backup", "all"))
+            .all();
+
+    assertThat(read.getFirst().now(Measure.CPU_REQUEST)).isEqualTo(2);
+    assertThat(read.getFirst().now(Measure.PEAK_CORES)).isCloseTo(0.4, within(0.01));
+  }
+
   @ParameterizedTest
   @MethodSource(Store.TESTED)
   void aStartOnSwarmIsABurstAlsoBeforeItsFirstSample(Store store, @TempDir Path directory)

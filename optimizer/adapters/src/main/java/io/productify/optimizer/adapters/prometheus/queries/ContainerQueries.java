@@ -11,13 +11,14 @@ import io.productify.optimizer.load.fleet.Container;
 import io.productify.optimizer.load.fleet.Container.Measure;
 import io.productify.optimizer.load.fleet.Containers;
 import io.productify.optimizer.load.fleet.Workload;
+import io.productify.optimizer.load.source.Orchestrator;
 import io.productify.optimizer.load.source.PodNames;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,6 +33,19 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
   private static final int RATE_SECONDS = 300;
 
   private static final int BURST_SECONDS = 30;
+
+  /** The values of the last run of a job stand for a day, also for one of 25 hours. */
+  private static final int HOURS_BETWEEN_RUNS = 25;
+
+  /** The measures that are read at the end of an hour, and not over all of it. */
+  private static final Set<Measure> MOMENTARY =
+      EnumSet.complementOf(
+          EnumSet.of(
+              Measure.CORES,
+              Measure.PEAK_CORES,
+              Measure.BURST_CORES,
+              Measure.PEAK_BYTES,
+              Measure.KILLED));
 
   private static final Set<Measure> OF_CPU =
       Set.of(
@@ -93,18 +107,38 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
             "sum without (id,pool,jvm_memory_pool_name) (%s > 0)"
                 .formatted(exported(HEAPS, OF_THE_HEAP))));
     queries.put(Measure.EVENT_LOOP, by("count", exported(NODE, "")));
-    if (workload.kind().isOfKubernetes()) {
+    if (workload.isOfKubernetes()) {
       queries.putAll(ofPods());
     } else {
       queries.put(Measure.CPU_REQUEST, ofRunning(series.requests().orElse(series.limits())));
       queries.put(Measure.CPU_LIMIT, ofRunning(series.limits()));
       queries.put(Measure.MEMORY_LIMIT, ofRunning(series.memoryLimits()));
       queries.put(Measure.PLAIN_RUNTIME, by("count", exported(PLAIN_RUNTIMES, "")));
-      queries.putAll(workload.kind() == Workload.Kind.NOMAD ? ofNomad() : ofSwarm());
+      queries.putAll(isOfNomad() ? ofNomad() : ofSwarm());
+    }
+    if (isJob()) {
+      queries.replaceAll(
+          (measure, query) -> MOMENTARY.contains(measure) ? hourly("max", query) : query);
+      queries.put(Measure.PEAK_CORES, bursts());
+      queries.put(Measure.REPLICAS, meanRuns());
     }
     Map<String, String> named = new LinkedHashMap<>();
     queries.forEach((measure, query) -> named.put(measure.name(), query));
     return named;
+  }
+
+  private boolean isJob() {
+    return workload.kind() == Workload.Kind.JOB;
+  }
+
+  private boolean isOfNomad() {
+    return workload.orchestrator() == Orchestrator.NOMAD;
+  }
+
+  /** cAdvisor's series outlast a container by five minutes, so its first five do not count. */
+  private String meanRuns() {
+    String runs = series.usage(use -> "%1$s and %1$s offset %2$ds".formatted(use, RATE_SECONDS));
+    return hourly("sum", by("count", ofEachReplica(runs))) + " / " + HOUR_SECONDS / RATE_SECONDS;
   }
 
   private Map<Measure, String> ofPods() {
@@ -137,9 +171,7 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
 
   /** Selects series of kube-state-metrics, also where a scrape has renamed their labels. */
   private String ofTheState(String metric, String condition) {
-    String pods =
-        new PodNames(workload.kind().name().toLowerCase(Locale.ROOT), workload.name())
-            .regex(PromQl::literal);
+    String pods = new PodNames(workload.resource(), workload.name()).regex(PromQl::literal);
     String renamed =
         "%s{%s,exported_namespace=%s,exported_pod=~%s}"
             .formatted(metric, condition, PromQl.quoted(workload.namespace()), PromQl.quoted(pods));
@@ -152,23 +184,31 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
   private Map<Measure, String> ofNomad() {
     return Map.of(
         Measure.MEMORY_REQUEST, ofRunning(series.select(MetricNames.ALLOCS_MEMORY_ALLOCATED)),
-        Measure.BURST_CORES, by("max", series.usage(ticks -> highest(ticks) + " / 1000")),
+        Measure.BURST_CORES, bursts(),
         Measure.KILLED,
             by(
                 "max",
                 series.select("nomad_client_allocs_oom_killed", "", ContainerQueries::highest)));
   }
 
-  /** No rate shows what a task has used before its first sample, so that counts as one step. */
-  private Map<Measure, String> ofSwarm() {
+  /**
+   * No rate shows what a container has used before its first sample, so that counts as one step.
+   */
+  private String bursts() {
+    if (isOfNomad()) {
+      return by("max", series.usage(ticks -> highest(ticks) + " / 1000"));
+    }
     String bursts =
         series.usage(use ->
             "(%1$s unless %1$s offset %3$ds) / %3$d or irate(%1$s[%2$ds])"
                 .formatted(use, RATE_SECONDS, BURST_SECONDS));
+    return "max_over_time(%s[%ds:%ds])".formatted(by("max", bursts), HOUR_SECONDS, BURST_SECONDS);
+  }
+
+  private Map<Measure, String> ofSwarm() {
     return Map.of(
         Measure.MEMORY_REQUEST, ofRunning(series.memoryLimits()),
-        Measure.BURST_CORES,
-            "max_over_time(max(%s)[%ds:%ds])".formatted(bursts, HOUR_SECONDS, BURST_SECONDS),
+        Measure.BURST_CORES, bursts(),
         Measure.KILLED, by("max", killsOfCadvisor()));
   }
 
@@ -190,7 +230,7 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
             .distinct()
             .map(PromQl::literal)
             .collect(Collectors.joining("|"));
-    List<String> labels = workload.kind().isOfKubernetes() ? List.of() : NAME_LABELS;
+    List<String> labels = workload.isOfKubernetes() ? List.of() : NAME_LABELS;
     return metrics.stream()
         .flatMap(metric ->
             Stream.concat(
@@ -230,16 +270,15 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
     Map<String, Map<Measure, double[]>> found = new TreeMap<>();
     for (Measure measure : Measure.values()) {
       // Nomad's series are read in GHz.
-      double unit =
-          workload.kind() == Workload.Kind.NOMAD && OF_CPU.contains(measure)
-              ? 1000.0 / Containers.MHZ_PER_CORE
-              : 1;
+      double unit = isOfNomad() && OF_CPU.contains(measure) ? 1000.0 / Containers.MHZ_PER_CORE : 1;
       for (SampleSeries one : answer.series(measure.name())) {
         found
             .computeIfAbsent(one.label(series.containerLabel()), _ -> new EnumMap<>(Measure.class))
             .merge(
                 measure,
-                Arrays.stream(one.onto(hours)).map(value -> unit * value).toArray(),
+                Arrays.stream(isJob() ? betweenRuns(measure, one.onto(hours)) : one.onto(hours))
+                    .map(value -> unit * value)
+                    .toArray(),
                 ContainerQueries::higher);
       }
     }
@@ -247,12 +286,30 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
         found.entrySet().stream()
             .map(each -> new Container(each.getKey(), each.getValue()))
             .toList();
-    List<Container> running = all.stream().filter(each -> each.now(Measure.REPLICAS) > 0).toList();
+    List<Container> running =
+        all.stream()
+            .filter(each -> each.now(isJob() ? Measure.PEAK_CORES : Measure.REPLICAS) >= 0)
+            .toList();
     Set<Measure> adopted = running.size() == 1 ? OF_THE_PROGRAM : OF_THE_LARGEST;
     running.stream()
         .max(Comparator.comparingDouble(each -> each.known(Measure.PEAK_BYTES).max().orElse(0)))
         .ifPresent(largest -> all.forEach(other -> adopt(largest, other, adopted)));
     return running;
+  }
+
+  private static double[] betweenRuns(Measure measure, double[] values) {
+    double[] filled = values.clone();
+    int lastRun = -HOURS_BETWEEN_RUNS;
+    for (int hour = 0; hour < values.length; hour++) {
+      if (!Double.isNaN(values[hour])) {
+        lastRun = hour;
+      } else if (measure == Measure.REPLICAS) {
+        filled[hour] = 0;
+      } else if (hour - lastRun < HOURS_BETWEEN_RUNS) {
+        filled[hour] = values[lastRun];
+      }
+    }
+    return filled;
   }
 
   private static void adopt(Container largest, Container other, Set<Measure> measures) {

@@ -36,6 +36,9 @@ public final class CpuSeries {
   /** The label that a query of several workloads gives to the series of each. */
   private static final String WORKLOAD = "workload";
 
+  /** What Nomad adds to the name of a job for each of its runs. */
+  public static final String RUN_OF_A_JOB = "/(periodic|dispatch)-.*";
+
   private static final String USAGE = "container_cpu_usage_seconds_total";
   private static final String SERVICE = "container_label_com_docker_swarm_service_name";
   private static final String WORKING_SET = "container_memory_working_set_bytes";
@@ -65,18 +68,26 @@ public final class CpuSeries {
     }
   }
 
-  private CpuSeries(CpuSeries tagged) {
-    this.tagsPods = false;
-    this.first = tagged.first;
-    this.orchestrator = tagged.orchestrator;
-    this.members = tagged.members;
-    this.names = tagged.names;
-    matchers.addAll(tagged.matchers);
+  private CpuSeries(CpuSeries other, boolean tagsPods, LabelMatcher names) {
+    this.tagsPods = tagsPods;
+    this.first = other.first;
+    this.orchestrator = other.orchestrator;
+    this.members = other.members;
+    this.names = names;
+    matchers.addAll(other.matchers);
+  }
+
+  /** Returns the series of all runs of one job. */
+  public CpuSeries ofRuns() {
+    return orchestrator == Orchestrator.NOMAD
+        ? new CpuSeries(
+            this, tagsPods, PromQl.matching(WORKLOAD, PromQl.literal(names.value()) + RUN_OF_A_JOB))
+        : this;
   }
 
   /** Returns these series for queries that keep each pod, whose answer {@link #tag} completes. */
   CpuSeries ofEachPod() {
-    return new CpuSeries(this);
+    return new CpuSeries(this, false, names);
   }
 
   /** Gives each pod the label of its workload. The store would try the pattern on each series. */

@@ -108,11 +108,11 @@ public record ContainerSize(Container container, CpuUse use, Workload workload, 
 
   /** On Kubernetes a limit is a value of its own, which costs nothing and stays. */
   private boolean isThrottledAtItsSize() {
-    return !workload.kind().isOfKubernetes() && container.highest(Measure.CPU_LIMIT) > 0;
+    return !workload.isOfKubernetes() && container.highest(Measure.CPU_LIMIT) > 0;
   }
 
   private boolean isKilledAtItsSize() {
-    return !workload.kind().isOfKubernetes()
+    return !workload.isOfKubernetes()
         && !(container.now(Measure.MEMORY_LIMIT) > container.now(Measure.MEMORY_REQUEST));
   }
 

@@ -13,7 +13,6 @@ import io.productify.optimizer.view.advice.PolicyBlock;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -54,11 +53,7 @@ public record SizePatch(
    * @param hpaMax {@code NaN} if the maximum of the HPA stays
    */
   public record Scaling(
-      Limits counts,
-      Optional<LimitAdvice> limit,
-      double hpaTarget,
-      double hpaMax,
-      List<String> conditions) {}
+      Limits counts, Optional<LimitAdvice> limit, double hpaTarget, double hpaMax) {}
 
   /** A container with its new size. A value is empty if it stays. */
   private record Changed(Container container, Size size) {
@@ -76,16 +71,10 @@ public record SizePatch(
   }
 
   public String text() {
-    Stream<String> cluster =
-        Stream.of(workload.cluster())
-            .filter(name -> !name.isEmpty())
-            .map(name -> "This is only for the cluster %s.".formatted(quoted(name)));
-    return Stream.concat(cluster, scaling.stream().flatMap(known -> known.conditions.stream()))
-            .map(line -> "# " + line + "\n")
-            .collect(Collectors.joining())
-        + switch (workload.kind()) {
-          case DEPLOYMENT, STATEFULSET, DAEMONSET, JOB ->
-              kubectl() + comment(Orchestrator.KUBERNETES);
+    String cluster = "# This is only for the cluster %s.\n".formatted(quoted(workload.cluster()));
+    return (workload.cluster().isEmpty() ? "" : cluster)
+        + switch (workload.orchestrator()) {
+          case KUBERNETES -> kubectl() + comment(Orchestrator.KUBERNETES);
           case NOMAD -> job();
           case SWARM -> stackFile();
         };
@@ -102,13 +91,15 @@ public record SizePatch(
   /** A higher target on the old pods would remove some, and a lower one is safe at once. */
   private String kubectl() {
     String kubectl = "kubectl -n " + word(workload.namespace());
-    String name = workload.kind().name().toLowerCase(Locale.ROOT) + "/" + workload.name();
-    String template =
+    String name = workload.resource() + "/" + workload.name();
+    String pod =
         annotations() + section("spec", list("containers", false) + list("initContainers", true));
-    String resize =
-        "%s patch %s -p %s"
-            .formatted(
-                kubectl, word(name), word("\n" + section("spec", section("template", template))));
+    String template = section("spec", section("template", pod));
+    String spec =
+        workload.kind() == Workload.Kind.JOB
+            ? section("spec", section("jobTemplate", template))
+            : template;
+    String resize = "%s patch %s -p %s".formatted(kubectl, word(name), word("\n" + spec));
     if (containers.hpa().isEmpty() || scaling.isEmpty()) {
       return resize + "\n";
     }

@@ -245,9 +245,6 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
   }
 
   private SizeAdvice sizeWithoutACount(Workload workload) {
-    if (workload.kind() == Workload.Kind.JOB) {
-      return SizeAdvice.only("a smaller job would take longer, and no series tells whether it may");
-    }
     try {
       Containers containers = source.containers(workload, options.hours());
       SizeHistory sizes = new SizeHistory(containers, Optional.empty(), LoadUnit.CORES);

@@ -4,7 +4,6 @@ import io.productify.optimizer.load.Slowness;
 import io.productify.optimizer.load.fleet.Container;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.plan.reason.LimitAdvice;
-import io.productify.optimizer.tools.output.TextTable;
 import io.productify.optimizer.tools.report.size.ContainerSize;
 import io.productify.optimizer.tools.report.size.CpuUse;
 import io.productify.optimizer.tools.report.size.Size;
@@ -41,6 +40,9 @@ final class Sizing {
   private static final double[] ROOM = {1.25, 1.6, Double.POSITIVE_INFINITY};
 
   private static final double HOURS_PER_WEEK = 7 * 24;
+
+  private static final String UNSEEN_AUTOSCALER =
+      "it stays, because an autoscaler changes its count and may aim at a share of that size. The console advises one once Productify Autoscaler sets the count";
 
   private final Workload workload;
   private final Workload.Spec spec;
@@ -80,9 +82,16 @@ final class Sizing {
   SizeAdvice advice(Optional<RescaledReplay> replayed) {
     List<Size> present = sizes(ContainerSize::presentCores, ContainerSize::presentGibibytes);
     if (!(price.perMonth(Size.sum(present)) > 0)) {
-      return SizeAdvice.only("no series tells both what its containers request and what they use");
+      return SizeAdvice.only(
+          workload.kind() == Workload.Kind.JOB
+              ? "only a job with a schedule gets one, if series show a run in the last day"
+              : "no series tells both what its containers request and what they use");
     }
     Optional<RescaledReplay> replay = replayed.filter(_ -> replica.at(1) > 0);
+    SizeAdvice.Resize resize = history.resize(replay, price).orElse(null);
+    if (hasAnUnseenAutoscaler()) {
+      return new SizeAdvice(null, List.of(UNSEEN_AUTOSCALER), resize);
+    }
     double hours =
         replayed
             .map(RescaledReplay::hoursPerWeek)
@@ -94,15 +103,22 @@ final class Sizing {
             : Stream.of(new Candidate(forThePeaks(), Double.NaN, Optional.empty(), hours));
     return new SizeAdvice(
         candidates
-            .filter(
-                each -> !each.sizes.equals(present) && cost(each) <= (1 - LEAST_SAVING) * before)
+            .filter(each -> !each.sizes.equals(present) && cost(each) < (1 - LEAST_SAVING) * before)
             .sorted(Comparator.comparingDouble(this::cost))
             .filter(each -> replay.map(known -> keepsTheSlo(each, known)).orElse(true))
             .findFirst()
             .map(best -> change(best, before, replay))
             .orElse(null),
         notes(replayed.isPresent()),
-        history.resize(replay, price).orElse(null));
+        resize);
+  }
+
+  /** On Kubernetes the series of the requests come with those of any HPA. */
+  private boolean hasAnUnseenAutoscaler() {
+    return !workload.isOfKubernetes()
+        && !spec.onEachNode()
+        && !options.scaledByPlans()
+        && history.whole().filter(ServiceHistory::isAutoscaled).isPresent();
   }
 
   private double cost(Candidate candidate) {
@@ -163,7 +179,7 @@ final class Sizing {
             .filter(Double::isFinite)
             .max()
             .orElse(Double.NaN);
-    if (!(limit < spec.memoryLimitBytes()) || workload.kind().isOfKubernetes()) {
+    if (!(limit < spec.memoryLimitBytes()) || workload.isOfKubernetes()) {
       return Stream.of(candidate(sizes, rate, counts));
     }
     return Stream.of(
@@ -266,23 +282,7 @@ final class Sizing {
         best.counts.orElseThrow().limits(),
         limit,
         ofTheHpa / cores,
-        max > spec.maxReplicas() ? max : Double.NaN,
-        conditions(best, replay));
-  }
-
-  /** Returns what to do about an autoscaler that no series shows. */
-  private List<String> conditions(Candidate best, RescaledReplay replay) {
-    if (!replay.history().isAutoscaled()
-        || history.containers().hpa().isPresent()
-        || options.scaledByPlans()) {
-      return List.of();
-    }
-    Size next = Size.sum(best.sizes);
-    return List.of(
-        "If an autoscaler has a target in percent, multiply it by %s for CPU, and by %s for memory."
-            .formatted(
-                TextTable.decimal(present().cores() / next.cores(), 2),
-                TextTable.decimal(present().gibibytes() / next.gibibytes(), 2)));
+        max > spec.maxReplicas() ? max : Double.NaN);
   }
 
   private List<String> notes(boolean replayed) {

@@ -50,7 +50,7 @@ final class Unscalable {
     if (STORE.matcher(workload.id()).matches()) {
       return "it has the name of a database or a broker, and a constant count";
     }
-    return onlyCpu && !workload.kind().isOfKubernetes()
+    return onlyCpu && !workload.isOfKubernetes()
         ? "it has a constant count and no counted requests, so no series tells it from a database or a batch job"
         : "";
   }

@@ -155,7 +155,7 @@ final class WorkloadMatcher {
   }
 
   private static boolean isInTheNamespaceOf(FoundLoad route, Workload workload) {
-    return workload.kind().isOfKubernetes()
+    return workload.isOfKubernetes()
         && LoadNames.of(route).get(0).startsWith(workload.namespace() + "-");
   }
 }

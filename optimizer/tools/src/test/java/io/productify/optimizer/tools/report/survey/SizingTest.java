@@ -48,6 +48,7 @@ class SizingTest {
   private Optional<Containers.Hpa> hpa = Optional.empty();
   private double memoryTarget = Double.NaN;
   private int replicas = 10;
+  private IntToDoubleFunction moreReplicas = _ -> 0;
   private IntToDoubleFunction share =
       step -> 0.6 - 0.4 * Math.cos(2 * Math.PI * step / ServiceHistory.DAY);
   private IntToDoubleFunction otherCores = _ -> 0;
@@ -91,7 +92,7 @@ class SizingTest {
     UsageHistory usage =
         new UsageHistory(PERIOD, Map.of())
             .with(Usage.REQUEST_RATE, this::load)
-            .with(Usage.RUNNING, _ -> replicas)
+            .with(Usage.RUNNING, step -> replicas + moreReplicas.applyAsDouble(step))
             .with(Usage.CORES, this::cores)
             .with(Usage.FAILED_SHARE, failed)
             .with(Usage.RESPONSE_SECONDS, _ -> 0.1);
@@ -409,6 +410,34 @@ class SizingTest {
     assertThat(change().after().cores()).isEqualTo(1);
     assertThat(change().costBefore()).isCloseTo(10 * 730 * 0.076, within(1e-6));
     assertThat(change().patch()).contains("daemonset/shop").doesNotContain("Productify");
+  }
+
+  @Test
+  void aJobThatNoSeriesShowsRunningHasNoCostToSave() {
+    replayed = false;
+    kind = Kind.JOB;
+    assertThat(change().patch())
+        .contains("cronjob/shop", "spec:\n  jobTemplate:\n    spec:\n      template:");
+
+    replicas = 0;
+    assertThat(advice().change()).isNull();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "NOMAD, true, false",
+    "NOMAD, false, false",
+    "SWARM, true, false",
+    "DEPLOYMENT, true, true"
+  })
+  void anAutoscalerThatNoSeriesShowsKeepsTheSizeAtWhichItMayAim(
+      Kind of, boolean planned, boolean advised) {
+    kind = of;
+    replayed = planned;
+    moreReplicas = step -> share.applyAsDouble(step) > 0.6 ? 2 : 0;
+
+    assertThat(advice().change() != null).isEqualTo(advised);
+    assertThat(words().contains("may aim at a share of that size")).isEqualTo(!advised);
   }
 
   @Test
