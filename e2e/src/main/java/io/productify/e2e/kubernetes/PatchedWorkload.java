@@ -1,5 +1,7 @@
 package io.productify.e2e.kubernetes;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.productify.client.Json;
 import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.Scene;
@@ -14,6 +16,12 @@ record PatchedWorkload(ControlPlane plane, String name) {
 
   /** Runs the report and then its patch in a shell, and returns the change that it has advised. */
   Json follow(PrometheusServer prometheus, Instant end) {
+    Json change = advice(prometheus, end);
+    assertThat(apply(change)).as("exit code of %s", change.text("patch")).isZero();
+    return change;
+  }
+
+  Json advice(PrometheusServer prometheus, Instant end) {
     Scene scene = plane.scene;
     scene
         .start(
@@ -28,12 +36,16 @@ record PatchedWorkload(ControlPlane plane, String name) {
                 "--out=" + scene.directory()),
             Map.of())
         .awaitSuccess();
-    Json change =
-        Json.parse(Unchecked.io(() -> Files.readString(scene.path("fleet-report.json"))))
-            .list("services")
-            .getFirst()
-            .at("size/change");
-    scene
+    return Json.parse(Unchecked.io(() -> Files.readString(scene.path("fleet-report.json"))))
+        .list("services")
+        .getFirst()
+        .at("size/change");
+  }
+
+  /** Returns the exit code of the patch. */
+  int apply(Json change) {
+    Scene scene = plane.scene;
+    return scene
         .start(
             "patch",
             List.of("/bin/sh", "-ec", change.text("patch")),
@@ -41,8 +53,8 @@ record PatchedWorkload(ControlPlane plane, String name) {
                 "PATH", scene.parts().kubernetes("kubectl").resolveSibling(".").toString(),
                 "HOME", scene.directory().toString(),
                 "KUBECONFIG", plane.kubeconfig.toString()))
-        .awaitSuccess();
-    return change;
+        .awaitExit()
+        .orElseThrow();
   }
 
   /** Returns the containers in the template of a Deployment. */

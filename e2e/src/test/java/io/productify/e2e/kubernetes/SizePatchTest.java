@@ -114,6 +114,36 @@ class SizePatchTest {
   }
 
   @Test
+  void aPatchStopsAtAnHpaThatNoSeriesShows() throws Exception {
+    try (Scene scene = new Scene(Parts.fromSystemProperties(), "kubernetes-unseen-hpa")) {
+      ControlPlane plane = new ControlPlane(scene);
+      plane.apply(MANIFESTS).orThrow();
+      PrometheusServer prometheus =
+          PrometheusServer.start(scene, "prometheus", FreePorts.next(), Duration.ofSeconds(60));
+      Instant end = Instant.now().truncatedTo(ChronoUnit.MINUTES);
+      new SizedHistory(
+              "shop",
+              40,
+              new SizedHistory.Use(0.02, 0.01, 400 << 20),
+              _ -> new SizedHistory.Size(2, 1 << 30),
+              Map.of())
+          .write(prometheus, end);
+      PatchedWorkload shop = new PatchedWorkload(plane, "shop");
+      Json change = shop.advice(prometheus, end);
+
+      assertThat(shop.apply(change)).isEqualTo(1);
+      assertThat(shop.containers().getLast().text("resources/requests/memory")).isEqualTo("1Gi");
+
+      plane
+          .apply(MANIFESTS.replace("Deployment, name: shop", "Deployment, name: shop-api"))
+          .orThrow();
+      assertThat(shop.apply(change)).isZero();
+      assertThat(shop.containers())
+          .anyMatch(each -> each.text("resources/requests/memory").equals("460Mi"));
+    }
+  }
+
+  @Test
   void thePatchChangesTheRequestsAndTheTargetOfTheHpaAndNothingElse() throws Exception {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "kubernetes-size")) {
       ControlPlane plane = new ControlPlane(scene);

@@ -24,8 +24,12 @@ public record PodNames(String kind, String workload) {
 
   private static final String ORDINAL = "-[0-9]+";
 
-  /** The minute of a run, of which a long name leaves five digits, and the index of a pod. */
-  private static final String SCHEDULED = "-[23][0-9]{4,7}(?:-[0-9]+)?-?" + LETTER + "{5}";
+  /**
+   * The minute of a run, of which a long name leaves five digits, and the index of a pod. No date
+   * fits it.
+   */
+  private static final String SCHEDULED =
+      "-(?:2[89]|3[0-9])[0-9]{3,6}(?:-[0-9]+)?-?" + LETTER + "{5}";
 
   /** Kubernetes cuts the name of a pod to so many letters before its random end. */
   private static final int LONGEST_PREFIX = 58;

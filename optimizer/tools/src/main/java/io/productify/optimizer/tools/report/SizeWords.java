@@ -116,7 +116,7 @@ public record SizeWords(SizeAdvice advice, ReportOptions.Price price, ZoneId zon
               : ": give it more");
     }
     return resize.since().cost() > AS_PREDICTED * resize.predicted().cost()
-        ? "It costs more than predicted: check that its count follows the load at the new limit"
+        ? "It costs more than predicted: check that its count follows the load at the new limit, or that a job takes no longer"
         : "Keep this size";
   }
 }

@@ -241,6 +241,10 @@ class RealContainersTest {
         age -> 0.5 * (double) Math.min(120, age));
     run("container_memory_working_set_bytes{%s}".formatted(pod), _ -> 200 * MIB);
     run("kube_pod_container_resource_requests{%s,resource=cpu}".formatted(pod), _ -> 2);
+    String init = pod.replace("dump", "init");
+    run("container_cpu_usage_seconds_total{%s}".formatted(init), _ -> 1);
+    run("kube_pod_init_container_resource_requests{%s,resource=cpu}".formatted(init), _ -> 4);
+    cpu("namespace=prod,pod=backup-20260105-bbbbb,container=of-a-dated-job", 3);
     cpu("namespace=prod,pod=backup-6d4f8b7c9d-bbbbb,container=of-a-deployment", 3);
 
     List<Container> read =
@@ -249,7 +253,7 @@ class RealContainersTest {
     assertThat(read).extracting(Container::name).containsExactly("dump");
     assertThat(read.getFirst().now(Measure.CPU_REQUEST)).isEqualTo(2);
     assertThat(read.getFirst().now(Measure.REPLICAS)).isZero();
-    assertThat(read.getFirst().highest(Measure.REPLICAS)).isCloseTo(1 / 3.0, within(0.1));
+    assertThat(read.getFirst().highest(Measure.REPLICAS)).isCloseTo(1 / 3.0, within(0.04));
     assertHighest(read.getFirst(), Map.of(Measure.PEAK_CORES, 0.5, Measure.PEAK_BYTES, 200 * MIB));
   }
 

@@ -135,10 +135,10 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
     return workload.orchestrator() == Orchestrator.NOMAD;
   }
 
-  /** cAdvisor's series outlast a container by five minutes, so its first five do not count. */
+  /** cAdvisor's series outlast a container by minutes, so only a new sample counts. */
   private String meanRuns() {
-    String runs = series.usage(use -> "%1$s and %1$s offset %2$ds".formatted(use, RATE_SECONDS));
-    return hourly("sum", by("count", ofEachReplica(runs))) + " / " + HOUR_SECONDS / RATE_SECONDS;
+    String runs = ofEachReplica(series.usage("count_over_time(%s[60s])"::formatted));
+    return "sum_over_time(%s[%ds:60s]) / 60".formatted(by("count", runs), HOUR_SECONDS);
   }
 
   private Map<Measure, String> ofPods() {
@@ -286,15 +286,19 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
         found.entrySet().stream()
             .map(each -> new Container(each.getKey(), each.getValue()))
             .toList();
-    List<Container> running =
-        all.stream()
-            .filter(each -> each.now(isJob() ? Measure.PEAK_CORES : Measure.REPLICAS) >= 0)
-            .toList();
+    List<Container> running = all.stream().filter(this::runs).toList();
     Set<Measure> adopted = running.size() == 1 ? OF_THE_PROGRAM : OF_THE_LARGEST;
     running.stream()
         .max(Comparator.comparingDouble(each -> each.known(Measure.PEAK_BYTES).max().orElse(0)))
         .ifPresent(largest -> all.forEach(other -> adopt(largest, other, adopted)));
     return running;
+  }
+
+  /** The request of an init container does not add to those of the containers after it. */
+  private boolean runs(Container container) {
+    return isJob()
+        ? container.now(Measure.PEAK_CORES) >= 0 && !(container.highest(Measure.INIT) > 0)
+        : container.now(Measure.REPLICAS) > 0;
   }
 
   private static double[] betweenRuns(Measure measure, double[] values) {

@@ -25,9 +25,14 @@ import java.util.stream.Stream;
  *
  * @param sizes the new size of each container
  * @param scaling empty if the count stays as it is
+ * @param assumesNoHpa whether no series shows one, although there may be one
  */
 public record SizePatch(
-    Workload workload, Containers containers, List<Size> sizes, Optional<Scaling> scaling) {
+    Workload workload,
+    Containers containers,
+    List<Size> sizes,
+    Optional<Scaling> scaling,
+    boolean assumesNoHpa) {
 
   /** A mesh adds its sidecar to each pod, and takes the size from these annotations. */
   private static final Map<String, List<String>> INJECTED =
@@ -100,6 +105,14 @@ public record SizePatch(
             ? section("spec", section("jobTemplate", template))
             : template;
     String resize = "%s patch %s -p %s".formatted(kubectl, word(name), word("\n" + spec));
+    if (containers.hpa().isEmpty() && assumesNoHpa) {
+      return """
+      # The first command stops it if an HPA scales the workload, because no series shows one.
+      ! %s get hpa -o custom-columns=:spec.scaleTargetRef.name | grep -Fx %s &&
+      %s
+      """
+          .formatted(kubectl, word(workload.name()), resize);
+    }
     if (containers.hpa().isEmpty() || scaling.isEmpty()) {
       return resize + "\n";
     }

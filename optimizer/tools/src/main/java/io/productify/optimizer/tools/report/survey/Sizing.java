@@ -10,6 +10,7 @@ import io.productify.optimizer.tools.report.size.Size;
 import io.productify.optimizer.tools.report.size.SizeAdvice;
 import io.productify.optimizer.tools.report.size.SizePatch;
 import io.productify.optimizer.tools.report.survey.RescaledReplay.Counts;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -83,12 +84,12 @@ final class Sizing {
     List<Size> present = sizes(ContainerSize::presentCores, ContainerSize::presentGibibytes);
     if (!(price.perMonth(Size.sum(present)) > 0)) {
       return SizeAdvice.only(
-          workload.kind() == Workload.Kind.JOB
-              ? "only a job with a schedule gets one, if series show a run in the last day"
+          isJob() && containers.isEmpty()
+              ? "only a job that recurs gets one, if series show a run in the last day"
               : "no series tells both what its containers request and what they use");
     }
     Optional<RescaledReplay> replay = replayed.filter(_ -> replica.at(1) > 0);
-    SizeAdvice.Resize resize = history.resize(replay, price).orElse(null);
+    SizeAdvice.Resize resize = history.resize(replay, price).filter(this::hasLasted).orElse(null);
     if (hasAnUnseenAutoscaler()) {
       return new SizeAdvice(null, List.of(UNSEEN_AUTOSCALER), resize);
     }
@@ -113,7 +114,17 @@ final class Sizing {
         resize);
   }
 
-  /** On Kubernetes the series of the requests come with those of any HPA. */
+  private boolean isJob() {
+    return workload.kind() == Workload.Kind.JOB;
+  }
+
+  /** The hours between two runs of a job cost nothing at any size. */
+  private boolean hasLasted(SizeAdvice.Resize resize) {
+    long seconds = history.containers().hours().endEpochSecond() - resize.epochSecond();
+    return !isJob() || seconds >= Duration.ofDays(1).toSeconds();
+  }
+
+  /** On Kubernetes the patch itself looks for one. */
   private boolean hasAnUnseenAutoscaler() {
     return !workload.isOfKubernetes()
         && !spec.onEachNode()
@@ -259,7 +270,10 @@ final class Sizing {
                 workload,
                 history.containers(),
                 best.sizes,
-                replay.map(known -> scaling(best, known)))
+                replay.map(known -> scaling(best, known)),
+                workload.kind().isScalable()
+                    && !(spec.maxReplicas() > 0)
+                    && !options.scaledByPlans())
             .text());
   }
 

@@ -169,6 +169,8 @@ class SizingTest {
     assertThat(change.patch())
         .isEqualTo(
             """
+            # The first command stops it if an HPA scales the workload, because no series shows one.
+            ! kubectl -n prod get hpa -o custom-columns=:spec.scaleTargetRef.name | grep -Fx shop &&
             kubectl -n prod patch deployment/shop -p '
             spec:
               template:
@@ -467,6 +469,16 @@ class SizingTest {
     assertThat(words()).contains("It costs more than predicted");
     replayed = false;
     assertThat(words()).contains("Keep this size");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, false", "25, true"})
+  void theResizeOfAJobIsJudgedAfterADay(int hours, boolean judged) {
+    kind = Kind.JOB;
+    replayed = false;
+    app.put(Measure.CPU_REQUEST, hours(hour -> hour < HOURS - hours ? 2 : 0.53));
+
+    assertThat(advice().resize() != null).isEqualTo(judged);
   }
 
   @Test
