@@ -1,10 +1,9 @@
 package io.productify.e2e.kubernetes;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.productify.client.Json;
 import io.productify.e2e.parts.PrometheusServer;
 import io.productify.e2e.parts.Scene;
+import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.Unchecked;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -17,7 +16,7 @@ record PatchedWorkload(ControlPlane plane, String name) {
   /** Runs the report and then its patch in a shell, and returns the change that it has advised. */
   Json follow(PrometheusServer prometheus, Instant end) {
     Json change = advice(prometheus, end);
-    assertThat(apply(change)).as("exit code of %s", change.text("patch")).isZero();
+    apply(change).awaitSuccess();
     return change;
   }
 
@@ -42,19 +41,15 @@ record PatchedWorkload(ControlPlane plane, String name) {
         .at("size/change");
   }
 
-  /** Returns the exit code of the patch. */
-  int apply(Json change) {
+  ChildProcess apply(Json change) {
     Scene scene = plane.scene;
-    return scene
-        .start(
-            "patch",
-            List.of("/bin/sh", "-ec", change.text("patch")),
-            Map.of(
-                "PATH", scene.parts().kubernetes("kubectl").resolveSibling(".").toString(),
-                "HOME", scene.directory().toString(),
-                "KUBECONFIG", plane.kubeconfig.toString()))
-        .awaitExit()
-        .orElseThrow();
+    return scene.start(
+        "patch",
+        List.of("/bin/sh", "-ec", change.text("patch")),
+        Map.of(
+            "PATH", scene.parts().kubernetes("kubectl").resolveSibling(".").toString(),
+            "HOME", scene.directory().toString(),
+            "KUBECONFIG", plane.kubeconfig.toString()));
   }
 
   /** Returns the containers in the template of a Deployment. */

@@ -131,13 +131,13 @@ class SizePatchTest {
       PatchedWorkload shop = new PatchedWorkload(plane, "shop");
       Json change = shop.advice(prometheus, end);
 
-      assertThat(shop.apply(change)).isEqualTo(1);
+      assertThat(shop.apply(change).awaitExit()).hasValue(1);
       assertThat(shop.containers().getLast().text("resources/requests/memory")).isEqualTo("1Gi");
 
       plane
           .apply(MANIFESTS.replace("Deployment, name: shop", "Deployment, name: shop-api"))
           .orThrow();
-      assertThat(shop.apply(change)).isZero();
+      shop.apply(change).awaitSuccess();
       assertThat(shop.containers())
           .anyMatch(each -> each.text("resources/requests/memory").equals("460Mi"));
     }
