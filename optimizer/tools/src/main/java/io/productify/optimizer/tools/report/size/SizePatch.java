@@ -106,12 +106,15 @@ public record SizePatch(
             : template;
     String resize = "%s patch %s -p %s".formatted(kubectl, word(name), word("\n" + spec));
     if (containers.hpa().isEmpty() && assumesNoHpa) {
+      String ofTheWorkload =
+          "jsonpath={.items[?(@.spec.scaleTargetRef.name==%s)].metadata.name}"
+              .formatted(quoted(workload.name()));
       return """
-      # The first command stops it if an HPA scales the workload, because no series shows one.
-      ! %s get hpa -o custom-columns=:spec.scaleTargetRef.name | grep -Fx %s &&
+      # The first line stops it if an HPA scales the workload, because no series shows one.
+      hpa=$(%s get hpa -o %s) && test -z "$hpa" &&
       %s
       """
-          .formatted(kubectl, word(workload.name()), resize);
+          .formatted(kubectl, word(ofTheWorkload), resize);
     }
     if (containers.hpa().isEmpty() || scaling.isEmpty()) {
       return resize + "\n";

@@ -169,8 +169,8 @@ class SizingTest {
     assertThat(change.patch())
         .isEqualTo(
             """
-            # The first command stops it if an HPA scales the workload, because no series shows one.
-            ! kubectl -n prod get hpa -o custom-columns=:spec.scaleTargetRef.name | grep -Fx shop &&
+            # The first line stops it if an HPA scales the workload, because no series shows one.
+            hpa=$(kubectl -n prod get hpa -o 'jsonpath={.items[?(@.spec.scaleTargetRef.name=="shop")].metadata.name}') && test -z "$hpa" &&
             kubectl -n prod patch deployment/shop -p '
             spec:
               template:
