@@ -34,7 +34,9 @@ public record ContainerQueries(CpuSeries series, Workload workload) {
 
   private static final int BURST_SECONDS = 30;
 
-  /** The values of the last run of a job stand for a day, also for one of 25 hours. */
+  /**
+   * A job keeps the values of its last run for a day, which has 25 hours when the clocks change.
+   */
   private static final int HOURS_BETWEEN_RUNS = 25;
 
   /** The measures that are read at the end of an hour, and not over all of it. */

@@ -36,7 +36,7 @@ public final class CpuSeries {
   /** The label that a query of several workloads gives to the series of each. */
   private static final String WORKLOAD = "workload";
 
-  /** What Nomad adds to the name of a job for each of its runs. */
+  /** The suffix that Nomad adds to the name of a job for each of its runs. */
   public static final String RUN_OF_A_JOB = "/(periodic|dispatch)-.*";
 
   private static final String USAGE = "container_cpu_usage_seconds_total";
