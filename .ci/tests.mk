@@ -11,4 +11,4 @@ store-tests: quick-tests
 	@nice -n 5 .ci/test stores $(TEST_ARGS)
 
 scenario-tests: built
-	@.ci/test scenarios $(TEST_ARGS)
+	@.ci/test scenarios $(TEST_ARGS) || { .ci/failures; exit 1; }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /** The packaged {@code optimizer validate} with Nomad's own parser, and on all shipped examples. */
 @Tag("nomad")
@@ -55,7 +56,12 @@ class ValidateHclTest {
       }
       """;
 
-  @AutoClose private final Scene scene = new Scene(PARTS, "validate");
+  @AutoClose private final Scene scene;
+
+  /** The tests run side by side, and a new scene empties its directory. */
+  ValidateHclTest(TestInfo test) {
+    scene = new Scene(PARTS, "validate/" + test.getTestMethod().orElseThrow().getName());
+  }
 
   private String validate(int exitCode, List<String> arguments) {
     List<String> command =
