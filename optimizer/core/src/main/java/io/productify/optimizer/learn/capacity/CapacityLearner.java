@@ -464,8 +464,10 @@ public final class CapacityLearner {
     Proof proof = new Proof(window, seeing(conditions), probe.rate());
     LearnedReplica updated = proof.update(model);
     boolean waited = proof.madeRequestsWait(model);
-    probe = waited ? probe.ended(window.endEpochSecond()) : probe;
     served = Optional.of(window).filter(updated.knee(objective)::isHealthy).filter(any -> !waited);
+    // The queue of such a step may still overflow before its replicas are back.
+    probe = waited ? probe.failed(window, window.load()) : probe;
+    probe = served.isPresent() ? probe.recovered() : probe;
     if (served.isPresent()
         || !updated.failures().equals(model.failures())
         || window.seconds() > Duration.ofHours(1).toSeconds()) {
@@ -555,6 +557,10 @@ public final class CapacityLearner {
     // Requests that fail in a queue after a probe need no test to tell their cause.
     double own = probe.failedRate() > 0 && fullness == Fullness.FULL ? newestLosses.bad() : 0;
     probe = probe.booking(own);
+    if (own > 0 && shortage.isOpen()) {
+      double planned = model.lastLoad() / model.allowed(conditions).checkedRate();
+      shortage = shortage.afterOwnLosses(sample, (int) Math.ceil(planned), conditions);
+    }
     Causes newest = Causes.ofNewest(shed ? shedShare : 0, own).ofAProbe(0);
     return shortage.isOpen() ? newest : newest.plus(conclude(held, conditions));
   }

@@ -88,6 +88,11 @@ public record Probe(
         : this;
   }
 
+  /** Forgets its failure, if it has one, because replicas have served well since. */
+  Probe recovered() {
+    return failedRate > 0 ? withoutFailure(sinceEpochSecond) : this;
+  }
+
   Probe withoutFailure(long epochSecond) {
     return new Probe(0, epochSecond, peak, 0, 0);
   }

@@ -185,6 +185,16 @@ record Shortage(
     return with(test.with(trial().raisedTo(replicas)));
   }
 
+  /**
+   * A collapse leaves long queues, whose share of the requests falls only with the count. If a
+   * probe has caused it, the first round grows from the count of the plans, and not from the step.
+   */
+  Shortage afterOwnLosses(Sample sample, int planned, Conditions conditions) {
+    return Trial.mostFail(sample.failedShare()) && sample.replicas() <= first.replicas()
+        ? raisedTo(Math.min(conditions.maxReplicas(), (int) (MAX_GROWTH * planned)))
+        : this;
+  }
+
   Shortage after(Sample sample, Turnover turnover, Knee knee, Conditions conditions) {
     return hasRoom() && sample.replicas() >= Math.min(trial().to(), conditions.maxReplicas())
         ? judged(sample, turnover, knee, conditions)

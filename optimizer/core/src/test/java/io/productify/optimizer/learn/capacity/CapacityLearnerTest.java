@@ -31,6 +31,8 @@ class CapacityLearnerTest {
 
   private CapacityLearner learner = new CapacityLearner();
   private long now = 1_000_000;
+  private Objective objective = PROMISE;
+  private int maxReplicas = 20;
   private double accepts = 100;
   private double responseSeconds = 0.1;
   private boolean measuresRate = true;
@@ -39,11 +41,11 @@ class CapacityLearnerTest {
 
   private Conditions conditions() {
     return new Conditions(
-        PROMISE,
+        objective,
         0.1,
         responseSeconds,
         90,
-        20,
+        maxReplicas,
         Optional.empty(),
         Conditions.Approach.TESTED,
         measuresRate,
@@ -105,6 +107,34 @@ class CapacityLearnerTest {
     tried(40, 8, 0, 0.1);
 
     assertThat(tried(8, 8, failedShare, 0.1)).isEqualTo(replicas);
+  }
+
+  /** Eight replicas have served well, and the policy allows five times their rate. */
+  private int firstStep() {
+    objective = new Objective(99.9, Optional.empty(), 7, 300);
+    maxReplicas = 100;
+    tried(40, 8, 0, 0.1);
+    return learner.probe(new Probe.Situation(now, 8, 1, 0, 500, 500, 500, 500), conditions());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0.1", "8, 0.135"})
+  void aCollapseAfterAStepGrowsFromTheCountOfThePlans(int stepsBefore, double seconds) {
+    int step = firstStep();
+    assertThat(step).isBetween(5, 7);
+
+    assertThat(tried(stepsBefore, step, 0, seconds)).isZero();
+
+    assertThat(tried(4, step, 0.9, 3)).isGreaterThanOrEqualTo(4 * 8);
+  }
+
+  @Test
+  void aStepThatMadeRequestsWaitIsNotBlamedOnceItsReplicasAreBack() {
+    int step = firstStep();
+    tried(8, step, 0, 0.135);
+    tried(16, 8, 0, 0.1);
+
+    assertThat(tried(4, step, 0.9, 3)).isEqualTo(4 * step);
   }
 
   /** The highest count is 20, which ends only a part of the refusals. */
