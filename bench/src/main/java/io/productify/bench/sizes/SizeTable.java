@@ -50,6 +50,14 @@ public final class SizeTable {
     }
   }
 
+  /** A report that has changed the size, some weeks after the first one. */
+  private record Round(int week, double savedShare) {
+    @Override
+    public String toString() {
+      return String.format(Locale.ROOT, "week %d saves %.1f %%", week, 100 * savedShare);
+    }
+  }
+
   /**
    * @param rounds those in which the report has changed the size
    */
@@ -58,7 +66,7 @@ public final class SizeTable {
       TrueService service,
       Deployment sized,
       Map<Arm, Result> results,
-      List<Integer> rounds) {
+      List<Round> rounds) {
 
     Result of(Arm arm) {
       return Objects.requireNonNull(results.get(arm));
@@ -96,7 +104,7 @@ public final class SizeTable {
             + "| | all | 0.2 cores | 2 cores | 20 cores | miss | newly | at a known peak | at a new peak |");
     Stream.of(Arm.values()).forEach(arm -> System.out.println(summary(arm, rows)));
     System.out.println(
-        "the first %d services by those of %d rounds that changed their size: %s"
+        "the first %d services by their changes in %d rounds: %s"
             .formatted(
                 WITH_ROUNDS,
                 ROUNDS,
@@ -104,7 +112,7 @@ public final class SizeTable {
                     .limit(WITH_ROUNDS)
                     .collect(
                         Collectors.groupingBy(
-                            row -> row.rounds.toString(), TreeMap::new, Collectors.counting()))));
+                            row -> row.rounds.size(), TreeMap::new, Collectors.counting()))));
   }
 
   private static Row row(int number, TrueService service, String vpa, boolean repeated) {
@@ -132,32 +140,34 @@ public final class SizeTable {
     results.put(Arm.PATCHED, week.asDeployed(sized));
     results.put(Arm.VPA, week.underATunedHpa(first.with(rivals.vpa(vpa))));
     results.put(Arm.KRR, week.underATunedHpa(first.with(rivals.krr())));
-    return new Row(
-        number,
-        service,
-        sized,
-        results,
-        rounds(service, sized, advice.isPresent(), repeated ? ROUNDS : 1));
+    return new Row(number, service, sized, results, rounds(service, advice, repeated ? ROUNDS : 1));
   }
 
-  /** Each later round sees only two weeks at the newest size, so nothing earlier holds it back. */
-  private static List<Integer> rounds(
-      TrueService service, Deployment sized, boolean changed, int most) {
-    List<Integer> rounds = new ArrayList<>(changed ? List.of(1) : List.of());
-    Deployment running = sized;
-    for (int round = 2; round <= most; round++) {
+  /**
+   * Repeats the report until it has had its rounds, which count from its first advice. Each later
+   * one sees only the next two weeks at the newest size, so nothing earlier holds it back.
+   */
+  private static List<Round> rounds(
+      TrueService service, Optional<SizeAdvice.Change> first, int most) {
+    List<Round> rounds = new ArrayList<>();
+    Deployment running = service.first();
+    int end = most;
+    for (int report = 0; report < end; report++) {
       Optional<SizeAdvice.Change> advice =
-          FleetReport.change(new PlayedHistory(service.after(2 * (round - 1)), running).report());
+          report == 0
+              ? first
+              : FleetReport.change(new PlayedHistory(service.after(2 * report), running).report());
       if (advice.isPresent()) {
+        end = rounds.isEmpty() ? report + most : end;
         running = running.patched(advice.get());
-        rounds.add(round);
+        rounds.add(new Round(2 * report, advice.get().saving() / advice.get().costBefore()));
       }
     }
     return rounds;
   }
 
   private static String line(Row row) {
-    return "%d %s: %s to %s, rounds %s;%s"
+    return "%d %s: %s to %s, %s;%s"
         .formatted(
             row.number,
             row.service.traits(),
