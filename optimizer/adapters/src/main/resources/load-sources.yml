@@ -383,30 +383,49 @@ vllm:
         generated_tokens: vllm:generation_tokens_total
         token_time: vllm:inter_token_latency_seconds
         waiting: vllm:num_requests_waiting
+        deferred: vllm:num_requests_waiting_by_reason{reason="deferred"}
         running: vllm:num_requests_running
         cache: vllm:kv_cache_usage_perc
         rejected: vllm:admission_rejections_total
+        split: vllm:nixl_xfer_time_seconds_count
         first_token_seconds: 2.5
 
 sglang:
   sees: [waiting]
   per_replica: true
   conventions:
-    # Without streaming the first output comes after many tokens, so only streams are judged. Each
-    # rank of a replica may repeat the scheduler's series, and those without a priority are totals.
+    # Without streaming the first output comes after many tokens, so only streams are timed. The series
+    # without a priority are totals. Its aborts are clients that have left, and no errors.
     - name_labels: [model_name]
       scope_labels: [namespace]
-      requests: sglang:time_to_first_token_seconds_count{is_streaming!~"[Ff]alse"}
-      errors: sglang:num_aborted_requests_total
+      requests: sglang:time_to_first_token_seconds_count
       histogram: sglang:time_to_first_token_seconds{is_streaming!~"[Ff]alse"}
       model:
-        prompt_tokens: sglang:realtime_tokens_total{mode="prefill_compute",tp_rank=~"0|",pp_rank=~"0|",priority=""}
-        cached_tokens: sglang:realtime_tokens_total{mode="prefill_cache",tp_rank=~"0|",pp_rank=~"0|",priority=""}
-        generated_tokens: sglang:realtime_tokens_total{mode="decode",tp_rank=~"0|",pp_rank=~"0|",priority=""}
+        prompt_tokens: sglang:realtime_tokens_total{mode="prefill_compute",priority=""}
+        cached_tokens: sglang:realtime_tokens_total{mode="prefill_cache",priority=""}
+        generated_tokens: sglang:realtime_tokens_total{mode="decode",priority=""}
         token_time: sglang:inter_token_latency_seconds
-        waiting: sglang:num_queue_reqs{tp_rank=~"0|",pp_rank=~"0|",priority=""}
-        running: sglang:num_running_reqs{tp_rank=~"0|",pp_rank=~"0|",priority=""}
-        cache: sglang:token_usage{tp_rank=~"0|",pp_rank=~"0|",priority=""}
+        waiting: sglang:num_queue_reqs{priority=""}
+        running: sglang:num_running_reqs{priority=""}
+        cache: sglang:token_usage{priority=""}
+        rejected: sglang:http_responses_total{status_code="503",endpoint=~"/generate|/encode|/invocations|/v1/.*"}
+        split: sglang:num_running_reqs{engine_type=~"prefill|decode"}
+        first_token_seconds: 2
+    # Some versions of its client library answer Prometheus 2 with these names.
+    - name_labels: [model_name]
+      scope_labels: [namespace]
+      requests: sglang_time_to_first_token_seconds_count
+      histogram: sglang_time_to_first_token_seconds{is_streaming!~"[Ff]alse"}
+      model:
+        prompt_tokens: sglang_realtime_tokens_total{mode="prefill_compute",priority=""}
+        cached_tokens: sglang_realtime_tokens_total{mode="prefill_cache",priority=""}
+        generated_tokens: sglang_realtime_tokens_total{mode="decode",priority=""}
+        token_time: sglang_inter_token_latency_seconds
+        waiting: sglang_num_queue_reqs{priority=""}
+        running: sglang_num_running_reqs{priority=""}
+        cache: sglang_token_usage{priority=""}
+        rejected: sglang_http_responses_total{status_code="503",endpoint=~"/generate|/encode|/invocations|/v1/.*"}
+        split: sglang_num_running_reqs{engine_type=~"prefill|decode"}
         first_token_seconds: 2
 
 rabbitmq:

@@ -58,13 +58,18 @@ class DeletionCostTest {
    * the others rises with their index, and the open requests of a model fall.
    */
   @ParameterizedTest
-  @CsvSource({"shop, false, 6", "chat, true, 2"})
-  void theLeastBusyPodsGoFirst(String name, boolean model, int firstOfTheBusiest) throws Exception {
+  @CsvSource({"shop, false, 0, 6, 7", "chat, true, 0, 2, 3", "zoned, false, 2, 3, 7"})
+  void theLeastBusyPodsGoFirstButNotTheLastOfAZone(String name, boolean model, int inAQuietZone, int third, int fourth) throws Exception {
     Workload workload = cluster.deployment(name).create(8, 0).awaitReady(8);
     List<String> pods = pods(name);
     cluster.api.patch(
         PODS + "/" + pods.get(1),
         "{'metadata':{'annotations':{'controller.kubernetes.io/pod-deletion-cost':'5'}}}");
+    for (int i = 0; i < pods.size(); i++) {
+      cluster.api.patch(
+          PODS + "/" + pods.get(i),
+          "{'metadata':{'labels':{'topology.kubernetes.io/zone':'%s'}}}".formatted(i >= 2 && i < 2 + inAQuietZone ? "quiet" : "busy"));
+    }
     SampleWriter writer = new SampleWriter(cluster.prometheus.address());
     long now = Instant.now().getEpochSecond();
     for (int i = 1; i < pods.size(); i++) {
@@ -87,6 +92,6 @@ class DeletionCostTest {
 
     assertThat(pods(name))
         .containsExactly(
-            pods.get(0), pods.get(1), pods.get(firstOfTheBusiest), pods.get(firstOfTheBusiest + 1));
+            pods.get(0), pods.get(1), pods.get(third), pods.get(fourth));
   }
 }

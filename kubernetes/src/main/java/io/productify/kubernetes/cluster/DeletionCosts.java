@@ -1,15 +1,19 @@
 package io.productify.kubernetes.cluster;
 
 import io.productify.client.Json;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a ReplicaSet which pods to remove first. Those get a cost below 0, which is the cost of all
  * others. A cost that something else has set stays.
+ *
+ * <p>The cost overrides the spreading of pods, and a quiet zone has the least busy ones. So the last
+ * pod of a zone gets none, or the last of a node where pods do not tell their zone.
  */
 record DeletionCosts(Api api) {
 
@@ -18,6 +22,8 @@ record DeletionCosts(Api api) {
   /** It repeats a cost that the controller has set. */
   private static final String OWN_COST = "productify.io/deletion-cost";
 
+  private static final String ZONE = "topology.kubernetes.io/zone";
+
   /** A page of pods for each thread must fit into the heap. */
   private static final int PAGE = 50;
 
@@ -25,13 +31,26 @@ record DeletionCosts(Api api) {
   void mark(Target target, Workload workload, List<String> order, int count) {
     String pods = "/api/v1/namespaces/" + target.namespace() + "/pods";
     String selector = api.get(workload.path() + "/scale").text("status/selector");
-    Map<String, String> costs =
-        api.list("%s?limit=%d&labelSelector=%s".formatted(pods, PAGE, Api.encoded(selector)))
-            .filter(pod -> !pod.has("metadata/deletionTimestamp"))
-            .filter(pod -> annotation(pod, COST).equals(annotation(pod, OWN_COST)))
-            .collect(
-                Collectors.toMap(pod -> pod.text("metadata/name"), pod -> annotation(pod, COST)));
-    List<String> leaving = order.stream().filter(costs::containsKey).limit(count).toList();
+    Map<String, String> costs = new HashMap<>();
+    Map<String, String> places = new HashMap<>();
+    api.list("%s?limit=%d&labelSelector=%s".formatted(pods, PAGE, Api.encoded(selector)))
+        .filter(pod -> !pod.has("metadata/deletionTimestamp"))
+        .forEach(pod -> {
+          String name = pod.text("metadata/name");
+          places.put(name, pod.texts("metadata/labels").getOrDefault(ZONE, pod.text("spec/nodeName")));
+          if (annotation(pod, COST).equals(annotation(pod, OWN_COST))) {
+            costs.put(name, annotation(pod, COST));
+          }
+        });
+    List<String> leaving = new ArrayList<>();
+    for (String pod : order) {
+      if (leaving.size() < count
+          && costs.containsKey(pod)
+          && Collections.frequency(places.values(), places.get(pod)) > 1) {
+        leaving.add(pod);
+        places.remove(pod);
+      }
+    }
     costs.forEach((pod, before) -> {
       int rank = leaving.indexOf(pod);
       String cost = rank < 0 ? "" : Integer.toString(rank - leaving.size());

@@ -64,12 +64,39 @@ class RealModelServersTest {
     RemoteWrite series = new RemoteWrite(Pipelines.NOW);
     for (int i = 0; i < REPLICAS; i++) {
       vllm(series, "model_name=chat,engine=0,instance=i" + i, 0);
-      vllm(series, "model_name=full,engine=0,instance=i" + i, 1);
+      vllm(series, "model_name=full,engine=0,instance=v" + i, 1);
       vllm(series, "model_name=grown,engine=0,instance=i" + i, 0);
       vllm(series, "model_name=queued,engine=0,instance=i" + i, 0);
-      sglang(series, "model_name=chat,instance=i" + i);
-      firstTokens(series, "vllm", "model_name=bare,instance=i" + i, "2.5");
+      sglang(series, "sglang:", "model_name=chat,instance=s" + i, 2);
+      sglang(series, "sglang_", "model_name=renamed,instance=r" + i, 2);
+      sglang(series, "sglang:", "model_name=mixed,instance=m" + i, 0.2);
+      sglang(series, "sglang:", "model_name=batch,instance=b" + i, 0);
+      sglang(series, "sglang:", "model_name=full,instance=f" + i, 2);
+      series.counter("sglang:http_responses_total{status_code=503,endpoint=/generate,instance=f%d}".formatted(i), 1);
+      series.counter("sglang:http_responses_total{status_code=503,endpoint=/health,instance=s%d}".formatted(i), 1);
+      for (String engine : List.of("0", "1")) {
+        vllm(series, "model_name=ranks,engine=%s,instance=k%d:800%1$s".formatted(engine, i), 0);
+        String pod = "chat%s-6d4f8b7c9d-bbbb%d".formatted(engine.equals("0") ? "" : "-spot", i);
+        vllm(series, "model_name=shared,engine=0,instance=%s,pod=%1$s".formatted(pod), 0);
+      }
+      vllm(series, "model_name=drafted,engine=0,instance=d" + i, 0);
+      vllm(series, "model_name=adapters,engine=0,instance=a" + i, 0);
+      series.gauge("vllm:num_requests_waiting_by_reason{reason=deferred,model_name=adapters,engine=0,instance=a%d}".formatted(i), 30);
+      vllm(series, "model_name=split,engine=0,instance=p" + i, 0);
+      series.gauge("vllm:nixl_xfer_time_seconds_count{model_name=split,instance=p%d}".formatted(i), 0);
+      vllm(series, "model_name=hung,engine=0,instance=h" + i, 0);
+      vllm(series, "model_name=restarted,engine=0,instance=x" + i, 0);
+      firstTokens(series, "vllm:", "model_name=bare,instance=i" + i, "2.5", 2);
     }
+    String hung = "{model_name=hung,engine=0,instance=hangs}";
+    series
+        .gauge("vllm:prompt_tokens_by_source_total" + hung.replace("{", "{source=local_compute,"), 9)
+        .gauge("vllm:generation_tokens_total" + hung, 9)
+        .gauge("vllm:num_requests_running" + hung, 40)
+        .gauge("vllm:num_requests_waiting" + hung, 80)
+        .series(
+            "vllm:num_requests_waiting{model_name=restarted,engine=0,instance=ends}",
+            secondsAgo -> secondsAgo > 320 ? 240 : Double.NaN);
     series.without(secondsAgo -> secondsAgo > 720);
     vllm(series, "model_name=grown,engine=0,instance=new", 0);
     series.to(prometheus);
@@ -82,19 +109,20 @@ class RealModelServersTest {
     prometheus.close();
   }
 
-  private static void firstTokens(RemoteWrite series, String server, String labels, String bound) {
-    String name = server + ":time_to_first_token_seconds";
+  private static void firstTokens(RemoteWrite series, String prefix, String labels, String bound, double rate) {
+    String name = prefix + "time_to_first_token_seconds";
     series
-        .counter("%s_count{%s}".formatted(name, labels), 2)
-        .counter("%s_sum{%s}".formatted(name, labels), 2.2);
-    Map.of("1.0", 1.0, bound, 1.99, "10.0", 2.0, "+Inf", 2.0)
+        .counter("%s_count{%s}".formatted(name, labels), rate)
+        .counter("%s_sum{%s}".formatted(name, labels), 1.1 * rate);
+    Map.of("1.0", 0.5, bound, 0.995, "10.0", 1.0, "+Inf", 1.0)
         .forEach(
-            (le, rate) -> series.counter("%s_bucket{le=%s,%s}".formatted(name, le, labels), rate));
+            (le, share) -> series.counter("%s_bucket{le=%s,%s}".formatted(name, le, labels), share * rate));
   }
 
   private static void vllm(RemoteWrite series, String labels, double rejected) {
     int hits = labels.endsWith("instance=new") ? 0 : 7000;
-    firstTokens(series, "vllm", labels, "2.5");
+    int tokensOfAStep = labels.contains("drafted") ? 4 : 1;
+    firstTokens(series, "vllm:", labels, "2.5", 2);
     series
         .counter(
             "vllm:prompt_tokens_by_source_total{source=local_compute,%s}".formatted(labels),
@@ -103,25 +131,34 @@ class RealModelServersTest {
             "vllm:prompt_tokens_by_source_total{source=local_cache_hit,%s}".formatted(labels), hits)
         .counter("vllm:generation_tokens_total{%s}".formatted(labels), 500)
         .counter("vllm:admission_rejections_total{%s}".formatted(labels), rejected)
-        .histogram("vllm:inter_token_latency_seconds{%s}".formatted(labels), 500, 0.08)
+        .histogram("vllm:inter_token_latency_seconds{%s}".formatted(labels), 500.0 / tokensOfAStep, 0.08 * tokensOfAStep)
         .gauge(
             "vllm:num_requests_waiting{%s}".formatted(labels),
-            labels.endsWith("queued,engine=0,instance=i0") ? 16 : 0)
+            labels.endsWith("queued,engine=0,instance=i0") ? 16 : labels.contains("adapters") ? 30 : 0)
         .gauge("vllm:num_requests_running{%s}".formatted(labels), 40)
         .gauge("vllm:kv_cache_usage_perc{%s}".formatted(labels), 0.25);
   }
 
-  /** Each of two ranks has the series of the scheduler. */
-  private static void sglang(RemoteWrite series, String labels) {
-    firstTokens(series, "sglang", "is_streaming=true," + labels, "2.0");
-    series.histogram("sglang:inter_token_latency_seconds{%s}".formatted(labels), 500, 0.08);
-    for (String rank : List.of("tp_rank=0," + labels, "tp_rank=1," + labels)) {
+  /**
+   * Two groups of attention share the requests, and each has two ranks that repeat its series. One
+   * client in twenty cancels its stream.
+   */
+  private static void sglang(RemoteWrite series, String prefix, String labels, double streams) {
+    if (streams > 0) {
+      firstTokens(series, prefix, "is_streaming=true," + labels, "2.0", streams);
+    }
+    series
+        .histogram(prefix + "time_to_first_token_seconds{is_streaming=false,%s}".formatted(labels), 2 - streams, 4)
+        .counter(prefix + "num_aborted_requests_total{%s}".formatted(labels), 0.1)
+        .histogram(prefix + "inter_token_latency_seconds{%s}".formatted(labels), 500, 0.08);
+    for (int i = 0; i < 4; i++) {
+      String rank = "tp_rank=%d,dp_rank=%d,%s".formatted(i, i / 2, labels);
       series
-          .counter("sglang:realtime_tokens_total{mode=prefill_compute,%s}".formatted(rank), 2000)
-          .counter("sglang:realtime_tokens_total{mode=decode,%s}".formatted(rank), 500)
-          .gauge("sglang:num_queue_reqs{%s}".formatted(rank), 0)
-          .gauge("sglang:num_running_reqs{%s}".formatted(rank), 40)
-          .gauge("sglang:token_usage{%s}".formatted(rank), 0.25);
+          .counter(prefix + "realtime_tokens_total{mode=prefill_compute,%s}".formatted(rank), 1000)
+          .counter(prefix + "realtime_tokens_total{mode=decode,%s}".formatted(rank), 250)
+          .gauge(prefix + "num_queue_reqs{%s}".formatted(rank), labels.contains("mixed") ? 1 : 0)
+          .gauge(prefix + "num_running_reqs{%s}".formatted(rank), 20)
+          .gauge(prefix + "token_usage{%s}".formatted(rank), 0.25);
     }
   }
 
@@ -152,12 +189,14 @@ class RealModelServersTest {
   private static ScalingTarget target(String load) {
     return ScalingTarget.of(
         "models",
-        new Identity("app", "", "", Optional.of(NamedLoad.parse(load, "")), List.of()),
+        new Identity("chat", "", load.equals("vllm:shared") ? "deployment" : "", Optional.of(NamedLoad.parse(load, "")), List.of()),
         "");
   }
 
   @ParameterizedTest
-  @CsvSource({"vllm:chat, 2.5", "sglang:chat, 2"})
+  @CsvSource({
+    "vllm:chat, 2.5", "vllm:shared, 2.5", "vllm:drafted, 2.5", "vllm:adapters, 2.5", "vllm:restarted, 2.5",
+    "sglang:chat, 2", "sglang:renamed, 2", "sglang:mixed, 2"})
   void theLoadAloneGivesAnSloOnTheFirstTokenAndAPlanInTokens(String load, double seconds) {
     Decision decision = plan(load, Map.of());
 
@@ -173,7 +212,7 @@ class RealModelServersTest {
 
   /** At one queued replica five times as many requests wait as its first tokens explain. */
   @ParameterizedTest
-  @CsvSource({"vllm:chat, 10000", "sglang:chat, 10000", "vllm:queued, 20000"})
+  @CsvSource({"vllm:chat, 10000", "sglang:chat, 10000", "sglang:mixed, 10000", "sglang:batch, 10000", "vllm:queued, 20000"})
   void theHistoryIsInTheTokensThatArrived(String load, double tokens) {
     assertThat(history(load, 3)).containsOnly(new double[] {tokens}, within(1e-3));
   }
@@ -190,17 +229,20 @@ class RealModelServersTest {
     }
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"vllm:chat", "sglang:chat"})
-  void aReportReadsTokensAndLateFirstTokens(String load) {
-    try (PrometheusFleet fleet =
-        new PrometheusFleet(
+  private static PrometheusFleet fleet() {
+    return new PrometheusFleet(
             QueryApi.Connector.http(vertx, () -> {}),
             new PrometheusSettings(
                 new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
                 new WindowSettings(15, 60, 600),
                 SeriesSettings.defaults()),
-            1000)) {
+            1000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vllm:chat", "sglang:chat", "sglang:mixed"})
+  void aReportReadsTokensAndLateFirstTokens(String load) {
+    try (PrometheusFleet fleet = fleet()) {
       FoundLoad found =
           fleet.loads(Pipelines.NOW).stream()
               .filter(each -> each.load().text().equals(load))
@@ -217,8 +259,41 @@ class RealModelServersTest {
   }
 
   @Test
-  void rejectedRequestsAreLoadAndAreNotOnTime() {
-    Decision decision = plan("vllm:full", Map.of());
+  void ranksWithTheirOwnPortsAddUpToTheReplicaOfTheCaller() {
+    Decision decision = plan("vllm:ranks", Map.of());
+
+    assertThat(decision.reason()).contains("20000 tokens/s", "known to run 80 requests");
+    assertThat(decision.desired()[0]).isEqualTo(5);
+  }
+
+  @Test
+  void requestsAtAServerThatHangsAreAnIncidentAndSpendTheBudget() {
+    Decision decision = plan("vllm:hung", Map.of());
+
+    assertThat(decision.load().orElseThrow().lesson().remarks().incident().orElseThrow().symptom())
+        .contains("120 requests wait at a server that computes no tokens");
+    assertThat(decision.reason()).contains("5 servers report this model");
+    assertThat(decision.slo().orElseThrow().served()).isCloseTo(79.6, within(0.1));
+  }
+
+  @Test
+  void withoutStreamsThereIsAPlanThatSaysWhatItCannotSee() {
+    assertThat(plan("sglang:batch", Map.of()).reason()).contains("10000 tokens/s", "no first token is timed");
+  }
+
+  @Test
+  void separatePoolsGetNoPlanAndAreNotOfferedAsALoad() {
+    assertThatThrownBy(() -> plan("vllm:split", Map.of()))
+        .hasMessageContaining("separate prefill and decode pools are not supported");
+    try (PrometheusFleet fleet = fleet()) {
+      assertThat(fleet.loads(Pipelines.NOW)).extracting(each -> each.load().text()).contains("vllm:chat", "sglang:renamed").doesNotContain("vllm:split");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"vllm:full", "sglang:full"})
+  void rejectedRequestsAreLoadAndAreNotOnTime(String load) {
+    Decision decision = plan(load, Map.of());
 
     assertThat(decision.reason()).contains("15000 tokens/s");
     assertThat(decision.slo().orElseThrow().served()).isCloseTo(100 * 1.99 / 3, within(0.01));

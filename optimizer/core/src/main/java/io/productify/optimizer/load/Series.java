@@ -128,7 +128,7 @@ public enum Series {
   /** The first tokens per second, from the same scrapes as the other tokens. */
   FIRST_TOKENS,
 
-  /** The mean seconds between two tokens of a response. */
+  /** The seconds that responses take for each of their tokens, however many a step gives them. */
   TOKEN_TIME,
 
   /** The requests that wait for a slot, in all replicas. */
@@ -141,7 +141,16 @@ public enum Series {
   MOST_RUNNING,
 
   /** The used share of the key-value cache, summed over the replicas. */
-  USED_CACHE;
+  USED_CACHE,
+
+  /** The requests per second by which the queues grow, in the servers that are still there. */
+  QUEUE_GROWTH,
+
+  /** The open requests of servers that have computed no token for a minute. */
+  HUNG_REQUESTS,
+
+  /** The servers that only prefill or only decode. */
+  SPLIT_SERVERS;
 
   private final Optional<Weight> weight;
   private final List<Metric> metrics;

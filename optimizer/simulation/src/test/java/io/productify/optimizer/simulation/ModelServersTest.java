@@ -123,6 +123,24 @@ class ModelServersTest {
     assertThat(peak.good()).as("%s", peak).isGreaterThan(99);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2, 3})
+  void serversThatGenerateNothingFollowTheirLoad(long seed) {
+    ModelProfile servers = new ModelProfile().lengths(ModelProfile.logNormal(400, 1e-3, 0.7));
+    double full = servers.throughput();
+    Run run =
+        chat(seed)
+            .model(servers)
+            .load(second -> full * (2 + 4 * Math.clamp((Math.floorMod(second, 86_400) - 3600) / 7200.0, 0, 1)))
+            .earlierCount(4)
+            .start();
+
+    Timeline rise = run.play("4h");
+
+    assertThat(rise.good()).as("%s", rise).isGreaterThan(99);
+    assertThat(rise.lastCount()).as("six are full: %s", rise).isBetween(7, 12);
+  }
+
   @Test
   void aSlowerReleaseMeetsTheSloAgainWithinHalfAnHour() {
     Run run = chat(1).start();

@@ -22,6 +22,7 @@ import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.LoadSource.Convention;
+import io.productify.optimizer.load.source.ModelSeries;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Naming;
 import io.productify.optimizer.load.source.QueueSeries;
@@ -216,7 +217,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
     return rates;
   }
 
-  /** A queue is listed also if it is idle, but not if it is a stream. */
+  /** A queue is listed also if it is idle. A stream and a model in two pools get no plan. */
   private String rateQuery(Convention convention, CounterRates rates) {
     Selector counter = convention.requests().where(settings.configured());
     List<String> labels = grouping(convention, rates.dialect());
@@ -227,16 +228,17 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
             .map(each -> repeated ? QueueExpressions.onceOf(convention, each) : each)
             .map(each -> ScrapeTargets.ANY.sumBy(labels, each))
             .collect(Collectors.joining(" or "));
-    if (convention.queue().isEmpty()) {
-      return rate;
-    }
     String queues = PromQl.selector(convention.presence().where(settings.configured()));
-    String all = "%s or 0 * count %s (%s)".formatted(rate, PromQl.by(labels), queues);
+    String all =
+        convention.queue().isEmpty()
+            ? rate
+            : "%s or 0 * count %s (%s)".formatted(rate, PromQl.by(labels), queues);
     return convention
         .queue()
         .flatMap(QueueSeries::stream)
+        .or(() -> convention.model().flatMap(ModelSeries::split))
         .map(PromQl::selector)
-        .map(streams -> "(%s) unless on %s %s".formatted(all, PromQl.labels(labels), streams))
+        .map(others -> "(%s) unless on %s %s".formatted(all, PromQl.labels(labels), others))
         .orElse(all);
   }
 

@@ -14,10 +14,11 @@ public record Batching(
     LateTokens late,
     FirstTokenTarget target,
     Slots slots,
+    Ranks ranks,
     long untilEpochSecond) {
 
   public static final Batching UNKNOWN =
-      new Batching(TokenTimes.UNKNOWN, LateTokens.NONE, FirstTokenTarget.UNKNOWN, Slots.UNKNOWN, 0);
+      new Batching(TokenTimes.UNKNOWN, LateTokens.NONE, FirstTokenTarget.UNKNOWN, Slots.UNKNOWN, Ranks.UNKNOWN, 0);
 
   /** At an SLO of 99 %, so many requests have about a thousand late ones. */
   private static final double REMEMBERED_REQUESTS = 100_000;
@@ -34,7 +35,7 @@ public record Batching(
       }
       most = most.after(window.mostRunning(i), window.hasBacklog(i));
     }
-    return new Batching(fitted, late, target, most, window.grid().endEpochSecond());
+    return new Batching(fitted, late, target, most, ranks, window.grid().endEpochSecond());
   }
 
   /** Adds the requests that came at a slack. */
@@ -45,12 +46,18 @@ public record Batching(
             late.after(slack, requests, lateRequests, kept(requests)),
             target,
             slots,
+            ranks,
             untilEpochSecond)
         : this;
   }
 
   public Batching with(FirstTokenTarget next) {
-    return new Batching(times, late, next, slots, untilEpochSecond);
+    return new Batching(times, late, next, slots, ranks, untilEpochSecond);
+  }
+
+  /** Compares the servers with the replicas of the caller, which are 0 while some start. */
+  public Batching in(ModelWindow window, int replicas) {
+    return new Batching(times, late, target, slots, ranks.after(window, replicas), untilEpochSecond);
   }
 
   private static double kept(double requests) {
@@ -59,7 +66,7 @@ public record Batching(
 
   /** Returns a number that changes whenever the state is worth saving again. */
   int revision() {
-    return Objects.hash(slots.limit(), late.bins().size());
+    return Objects.hash(slots.limit(), late.bins().size(), ranks.count());
   }
 
   Batching exchange(Checkpoint state) {
@@ -70,6 +77,7 @@ public record Batching(
             late.exchange(state),
             target.exchange(state),
             slots.exchange(state),
+            ranks.exchange(state),
             state.whole("until", untilEpochSecond));
   }
 }

@@ -43,6 +43,9 @@ public record ModelCapacity(
   /** A load seldom rises by more than so many of its mean changes: about three deviations. */
   private static final double MEAN_CHANGES_OF_A_RISE = 3.5;
 
+  /** The standard deviations that a normal variable exceeds in one case of a hundred. */
+  private static final double ROOM_FOR_ARRIVALS = 2.33;
+
   /** The cause of the target. */
   public enum Limit {
     FIRST_TOKEN,
@@ -97,7 +100,8 @@ public record ModelCapacity(
    */
   public static Optional<ModelCapacity> of(
       Batching known, MeanReplica replica, Objectives objectives, double meanChange) {
-    Optional<Double> configured = objectives.slots().map(Integer::doubleValue);
+    double ranks = (double) known.ranks().count();
+    Optional<Double> configured = objectives.slots().map(all -> all / ranks);
     double slots = configured.orElse(known.slots().most());
     if (slots == 0) {
       return Optional.empty();
@@ -106,6 +110,10 @@ public record ModelCapacity(
     double running = Math.min(slots, inCache);
     double full =
         replica.utilizationWith(Math.min(configured.orElse(known.slots().limit()), inCache));
+    double usable =
+        configured
+            .map(stated -> Math.min(full, replica.utilizationWith(meanRunning(stated, full))))
+            .orElse(full);
     Lateness late = lateness(known.late(), replica, objectives.firstToken());
     FirstTokenTarget firstToken =
         known.target().toward(Math.min(full, late.allowedUtilization()), known.untilEpochSecond());
@@ -114,7 +122,7 @@ public record ModelCapacity(
                 Map.entry(
                     running < slots ? Limit.CACHE : Limit.SLOTS,
                     Math.min(
-                        Resource.HIGHEST_UTILIZATION * full, replica.utilizationWith(running))),
+                        Resource.HIGHEST_UTILIZATION * usable, replica.utilizationWith(running))),
                 Map.entry(
                     Limit.RISE,
                     Math.max(LEAST_TARGET, full / (1 + MEAN_CHANGES_OF_A_RISE * meanChange))),
@@ -128,8 +136,17 @@ public record ModelCapacity(
             .min(Comparator.comparingDouble(Map.Entry::getValue))
             .orElseThrow();
     Resource gpu =
-        Resource.of("GPU", 1, replica.utilization(), replica.demand()).atMost(lowest.getValue());
-    return Optional.of(new ModelCapacity(gpu, lowest.getKey(), full, running, late, firstToken));
+        Resource.of("GPU", 1, replica.utilization(), replica.demand() / ranks).atMost(lowest.getValue());
+    return Optional.of(new ModelCapacity(gpu, lowest.getKey(), full, ranks * running, late, firstToken));
+  }
+
+  /**
+   * Returns the mean number of running requests at which random arrivals seldom fill some slots.
+   * That number varies more than a Poisson count, because a larger batch also stays longer.
+   */
+  private static double meanRunning(double slots, double utilization) {
+    double deviations = ROOM_FOR_ARRIVALS / Math.sqrt(1 - utilization);
+    return Math.pow(Math.sqrt(deviations * deviations / 4 + slots) - deviations / 2, 2);
   }
 
   private static Lateness lateness(

@@ -1,23 +1,30 @@
 package io.productify.optimizer.learn.resource;
 
+import static io.productify.optimizer.load.source.ModelSeries.GROWTH_SECONDS;
+import static io.productify.optimizer.load.source.ModelSeries.HUNG_SECONDS;
+
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** The series of some model servers. An unknown value is {@code NaN}. */
+/**
+ * The series of some model servers. An unknown value is {@code NaN}. A replica here is one scrape
+ * target; {@link Ranks} tells how many of those a caller counts as one.
+ *
+ * <p>A server for embeddings or ranks generates nothing. Its one output stands for a generated token,
+ * and its response time for the time of that token, which grows with the batch in the same way.
+ */
 public final class ModelWindow {
   /** No plan is made without these. */
-  public static final List<Series> REQUIRED =
+  private static final List<Series> REQUIRED =
       List.of(Series.COMPUTED_TOKENS, Series.WAITING_REQUESTS, Series.MOST_RUNNING);
-
-  public static final String INCOMPLETE =
-      "the model servers export first tokens, but not their computed tokens or their running and waiting requests: check that Prometheus keeps all of their series";
 
   /** The lengths of prompts vary widely, so the size of a request is a mean over this time. */
   private static final int RECENT_SECONDS = 300;
@@ -31,9 +38,6 @@ public final class ModelWindow {
   /** Fewer requests tell no size, so a quiet service is averaged for longer. */
   private static final double TELLING_REQUESTS = 200;
 
-  /** The growth of a queue is measured over this time, which is about that of a rate. */
-  private static final int GROWTH_SECONDS = 30;
-
   /** Cold caches that cause a smaller share of the tokens are within the noise. */
   private static final double COLD_SHARE = 0.02;
 
@@ -45,6 +49,8 @@ public final class ModelWindow {
   private final double[] tokenTime;
   private final double[] firstTokenTime;
   private final double[] waiting;
+  private final double[] growth;
+  private final double[] hung;
   private final double[] rejected;
   private final double[] mostRunning;
   private final double[] cache;
@@ -59,17 +65,39 @@ public final class ModelWindow {
     this.grid = window.grid();
     this.limitSeconds = limitSeconds;
     this.tokens = column(window, Series.COMPUTED_TOKENS);
-    this.generated = column(window, Series.GENERATED_TOKENS);
     this.firstTokens = column(window, Series.FIRST_TOKENS);
-    this.tokenTime = column(window, Series.TOKEN_TIME);
     this.firstTokenTime = column(window, Series.RESPONSE_TIME);
     this.waiting = column(window, Series.WAITING_REQUESTS);
     this.rejected = column(window, Series.REJECTED_REQUESTS);
-    this.mostRunning = column(window, Series.MOST_RUNNING);
-    this.cache = column(window, Series.USED_CACHE);
+    this.growth = column(window, Series.QUEUE_GROWTH);
+    this.hung = column(window, Series.HUNG_REQUESTS);
     this.replicas = column(window, Series.READY_REPLICAS);
     this.cached = column(window, Series.CACHED_TOKENS);
     this.warmHitRate = column(window, Series.WARM_HIT_RATE);
+    boolean generates = Arrays.stream(column(window, Series.TOKEN_TIME)).anyMatch(time -> time > 0);
+    this.generated = generates ? column(window, Series.GENERATED_TOKENS) : firstTokens;
+    this.tokenTime = generates ? column(window, Series.TOKEN_TIME) : firstTokenTime;
+    this.cache = generates ? column(window, Series.USED_CACHE) : grid.missing();
+    // The gauge is set after a step, which such a request does not outlast.
+    this.mostRunning =
+        generates
+            ? column(window, Series.MOST_RUNNING)
+            : IntStream.range(0, grid.length()).mapToDouble(this::runningByLittlesLaw).toArray();
+  }
+
+  private double runningByLittlesLaw(int i) {
+    return Math.max(1, Math.ceil((firstTokens[i] * firstTokenTime[i] - waiting[i]) / replicas[i]));
+  }
+
+  /** Returns why the series of a window allow no plan; empty if they do. */
+  public static Optional<String> fault(MetricsWindow window) {
+    if (window.median(Series.SPLIT_SERVERS, 1).isPresent()) {
+      return Optional.of(
+          "separate prefill and decode pools are not supported as the load of a model: name the request counter of their proxy as the load");
+    }
+    return Optional.of(
+            "the model servers export first tokens, but not their computed tokens or their running and waiting requests: check that Prometheus keeps all of their series")
+        .filter(_ -> !window.present().containsAll(REQUIRED));
   }
 
   private static double[] column(MetricsWindow window, Series series) {
@@ -183,14 +211,35 @@ public final class ModelWindow {
     return mostRunning[i];
   }
 
-  /** Tells whether requests wait at the mean replica, and the mean first token is late. */
+  /** Tells whether requests wait at the mean replica, and the mean first token is not on time. */
   boolean hasBacklog(int i) {
-    return waiting[i] >= replicas[i] && firstTokenTime[i] > limitSeconds;
+    return waiting[i] >= replicas[i] && firstTokens[i] > 0 && !(firstTokenTime[i] <= limitSeconds);
   }
 
-  /** Tells whether there was a backlog at a point of the last seconds. */
+  /** Returns the open requests of the servers that hang. */
+  public double hung() {
+    return hung(newest());
+  }
+
+  private double hung(int i) {
+    return hung[i] > 0 ? hung[i] : 0;
+  }
+
+  /** Returns the requests per second that fail at servers that hang, in the last seconds. */
+  public double lostToHangsWithin(int seconds) {
+    return meanWithin(seconds, i -> hung(i) / HUNG_SECONDS);
+  }
+
+  /** Returns the number of servers; {@code NaN} if it has changed within the last seconds. */
+  double steadyReplicas(int seconds) {
+    return after(grid.endEpochSecond() - seconds).allMatch(i -> replicas[i] == replicas[newest()])
+        ? replicas[newest()]
+        : Double.NaN;
+  }
+
+  /** Tells whether there was a backlog, also at a server that hangs, in the last seconds. */
   public boolean hadBacklog(int seconds) {
-    return after(grid.endEpochSecond() - seconds).anyMatch(this::hasBacklog);
+    return after(grid.endEpochSecond() - seconds).anyMatch(i -> hasBacklog(i) || hung(i) > 0);
   }
 
   public double waiting() {
@@ -228,10 +277,7 @@ public final class ModelWindow {
   }
 
   private double growth(int i) {
-    int steps = Math.max(1, GROWTH_SECONDS / grid.stepSeconds());
-    double growth =
-        i < steps ? 0 : (waiting[i] - waiting[i - steps]) / (steps * grid.stepSeconds());
-    return Double.isNaN(growth) ? 0 : growth;
+    return Double.isNaN(growth[i]) ? 0 : growth[i];
   }
 
   /**

@@ -12,9 +12,11 @@ import java.util.Optional;
  * @param tokenTime histogram of the seconds between two tokens, without {@code _sum} or {@code
  *     _count}
  * @param waiting gauge of the requests that wait for a slot
+ * @param deferred gauge of those of them that wait for something else, such as an adapter
  * @param running gauge of the requests in the batch
  * @param cache gauge of the used share of the key-value cache, 0 to 1
- * @param rejected counter of the requests that a full server did not take
+ * @param rejected counter of the requests that a full server did not take; it need not name a model
+ * @param split a series that only the servers of separate prefill and decode pools have
  * @param firstTokenSeconds the default of the SLO: a bound of the histogram of first tokens
  */
 public record ModelSeries(
@@ -23,12 +25,20 @@ public record ModelSeries(
     Selector generated,
     Selector tokenTime,
     Selector waiting,
+    Optional<Selector> deferred,
     Selector running,
     Optional<Selector> cache,
     Optional<Selector> rejected,
+    Optional<Selector> split,
     double firstTokenSeconds) {
   /** The prefix cache of a replica is taken to be warm at this age. */
   public static final int WARM_UP_SECONDS = 900;
+
+  /** The growth of a queue is measured over this time, which is about that of a rate. */
+  public static final int GROWTH_SECONDS = 30;
+
+  /** A server with requests hangs if it computes nothing for so long, and usual proxies give up. */
+  public static final int HUNG_SECONDS = 60;
 
   public ModelSeries {
     if (!(firstTokenSeconds > 0 && Double.isFinite(firstTokenSeconds))) {

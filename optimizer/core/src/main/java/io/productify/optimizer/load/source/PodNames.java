@@ -1,6 +1,7 @@
 package io.productify.optimizer.load.source;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -50,6 +51,15 @@ public record PodNames(String kind, String workload) {
   public boolean isCut() {
     return !List.of(ORDINAL, SCHEDULED).contains(ending())
         && workload.length() + LONGEST_HASH > LONGEST_PREFIX;
+  }
+
+  /**
+   * Returns the expression of its name with one or two more parts, which also fits the pods of a
+   * group; empty for a kind whose pods may have other names.
+   */
+  public Optional<String> withAnyEnding(UnaryOperator<String> literal) {
+    return Optional.of(isCut() ? regex(literal) : literal.apply(workload) + "(?:-[^-]+){1,2}")
+        .filter(_ -> kind.matches("deployment|rollout|statefulset|leaderworkerset"));
   }
 
   /**

@@ -69,14 +69,22 @@ public record Incident(String symptom, Outlook outlook) {
 
   /** Returns the backlog of model servers, if they had one in the last seconds. */
   static Optional<Incident> ofWaitingRequests(ModelWindow servers, int seconds) {
+    if (servers.hung() > 0) {
+      return Optional.of(
+          new Incident(
+              "%d requests wait at a server that computes no tokens and needs a restart"
+                  .formatted(Math.round(servers.hung())),
+              Outlook.OPEN));
+    }
     return Optional.of(servers)
         .filter(any -> servers.hadBacklog(seconds))
         .map(any ->
             new Incident(
-                "%d requests wait, and a first token takes %s s"
-                    .formatted(
-                        Math.round(servers.waiting()),
-                        ResponseTimes.twoDigits(servers.firstTokenSeconds())),
+                Math.round(servers.waiting())
+                    + " requests wait"
+                    + (servers.firstTokenSeconds() > 0
+                        ? ", and a first token takes %s s".formatted(ResponseTimes.twoDigits(servers.firstTokenSeconds()))
+                        : ""),
                 Outlook.OPEN));
   }
 

@@ -69,14 +69,14 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
   public CompletionStage<Evidence> read(
       MetricsReading reading, ResponseTimes times, Sources sources) {
     MetricsWindow window = reading.window();
-    if (!window.present().containsAll(ModelWindow.REQUIRED)) {
-      throw new MetricsUnavailableException(
-          ModelWindow.INCOMPLETE, List.of("tokens and requests in progress"));
+    Optional<String> fault = ModelWindow.fault(window);
+    if (fault.isPresent()) {
+      throw new MetricsUnavailableException(fault.get(), List.of("tokens and requests in progress"));
     }
     NewestInterval.Source source =
         new NewestInterval.Source(
             window,
-            new ServiceRequests(asked, learned, true, true).usableOutcomes(reading),
+            reading.outcomes(),
             times.baselineSeconds(),
             0);
     return CompletableFuture.completedStage((fleet, load) -> {
@@ -113,15 +113,17 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
    * The requests since the last plan.
    *
    * @param late also those that were rejected or given up
+   * @param failed also those at servers that hang, which no further replica would serve
    */
   private record Counted(int seconds, double all, double late, double failed) {
     static Counted of(Interval seen, double lateShare, ModelWindow servers) {
       double turnedAway = seen.seconds() * servers.turnedAwayWithin(seen.seconds());
+      double hung = seen.seconds() * servers.lostToHangsWithin(seen.seconds());
       return new Counted(
           seen.seconds(),
-          seen.counted() + turnedAway,
+          seen.counted() + turnedAway + hung,
           lateShare * seen.counted() + turnedAway,
-          seen.seconds() * seen.bad());
+          seen.seconds() * seen.bad() + hung);
     }
   }
 
@@ -132,8 +134,12 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
     Optional<Counted> counted =
         read.newest
             .requests()
-            .flatMap(seen -> read.late().map(late -> Counted.of(seen, late.most(), servers)));
-    Batching measured = learned.demands().batching().after(servers);
+            .flatMap(seen -> 
+                read.late()
+                    .map(SlowShare::most)
+                    .or(() -> Optional.of(0.0).filter(_ -> seen.counted() == 0))
+                    .map(late -> Counted.of(seen, late, servers)));
+    Batching measured = learned.demands().batching().after(servers).in(servers, read.fleet.pending() > 0 ? 0 : read.fleet.running());
     Optional<MeanReplica> replica = MeanReplica.of(measured.times(), servers);
     Batching batching =
         counted
@@ -200,6 +206,8 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
             Optional.empty(),
             Stream.of(
                     capacity.flatMap(ModelReason::ofLongPrompts),
+                    ModelReason.ofOtherServers(batching.ranks()),
+                    read.newest.outcomes().flatMap(ModelReason::ofUntimedRequests),
                     read.late().flatMap(ModelReason::ofTheBounds))
                 .flatMap(Optional::stream)
                 .toList(),

@@ -1,6 +1,8 @@
 package io.productify.optimizer.plan.reason;
 
 import io.productify.optimizer.learn.resource.ModelCapacity;
+import io.productify.optimizer.learn.resource.Ranks;
+import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.SlowShare;
 import java.util.Optional;
 
@@ -61,6 +63,21 @@ public final class ModelReason {
             "about %s %% of the prompts are too long to be on time even at a nearly idle replica, and get no further replicas: raise latency_ms"
                 .formatted(Figures.plain(100 * capacity.late().unavoidable())))
         .filter(any -> capacity.late().isOutOfReach());
+  }
+
+  /** Says so if the servers of the model cannot all be those of these replicas. */
+  public static Optional<String> ofOtherServers(Ranks ranks) {
+    return Optional.of(
+            "%d servers report this model, which is no multiple of the %d replicas: if another workload serves it too, select these with load_matchers"
+                .formatted(ranks.uneven(), ranks.replicas()))
+        .filter(_ -> ranks.uneven() > 0);
+  }
+
+  /** Says so if requests are answered, and the SLO cannot be measured. */
+  public static Optional<String> ofUntimedRequests(Outcomes outcomes) {
+    return Optional.of(
+            "no first token is timed, because no request streams or Prometheus drops the buckets, so only waiting requests show an overload")
+        .filter(_ -> outcomes.rates().answered() > 0 && outcomes.slow().isEmpty());
   }
 
   /** Names the nearest bounds of the histogram, if the limit is none of them. */

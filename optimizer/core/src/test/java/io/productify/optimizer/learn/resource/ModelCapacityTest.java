@@ -121,7 +121,7 @@ class ModelCapacityTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"32, 1, 0, SLOTS, 0.45", "256, 0.08, 0, TOKEN_TIME, 0.5", "256, 1, 32, CACHE, 0.45"})
+  @CsvSource({"32, 1, 0, SLOTS, 0.32", "256, 0.08, 0, TOKEN_TIME, 0.5", "256, 1, 32, CACHE, 0.45"})
   void theLowestLimitSetsTheTarget(
       int slots, double tokenSeconds, int inCache, ModelCapacity.Limit limit, double target) {
     run(ModelCapacityTest::wave, DEMAND);
@@ -228,11 +228,37 @@ class ModelCapacityTest {
       double growth, double rejected, int waiting, double firstTokenSeconds) {
     run(i -> 0.5, DEMAND);
     set(Series.WAITING_REQUESTS, i -> waiting + growth * 15 * Math.max(0, i - 220));
+    set(Series.QUEUE_GROWTH, i -> i > 220 ? growth : 0);
     set(Series.REJECTED_REQUESTS, i -> rejected);
     set(Series.RESPONSE_TIME, i -> firstTokenSeconds);
 
     assertThat(window().work(column(Series.FIRST_TOKENS))[POINTS - 1])
         .isCloseTo(10 * TOKENS, withinPercentage(0.1));
+  }
+
+  @Test
+  void serversThatAllHangAreABacklogThatTellsNoSlots() {
+    run(i -> i < POINTS - 8 ? 0.5 : 0, DEMAND);
+    set(Series.WAITING_REQUESTS, i -> i < POINTS - 8 ? 0 : 3000);
+    set(Series.RESPONSE_TIME, i -> i < POINTS - 8 ? 0.4 : Double.NaN);
+    set(Series.HUNG_REQUESTS, i -> i < POINTS - 4 ? Double.NaN : 3000);
+
+    assertThat(window().hadBacklog(15)).isTrue();
+    assertThat(window().lostToHangsWithin(15)).isEqualTo(50);
+    assertThat(Batching.UNKNOWN.after(window()).slots().most()).isEqualTo(64);
+  }
+
+  /** The caller has had the same replicas for some seconds, and eight before. */
+  @ParameterizedTest
+  @CsvSource({"4, 300, 1", "2, 300, 2", "1, 300, 4", "2, 285, 1", "3, 300, 1", "0, 300, 1"})
+  void aReplicaHasTheCapacityOfItsRanksButNotOfServersThatDrain(int replicas, int seconds, int ranks) {
+    run(ModelCapacityTest::wave, DEMAND);
+    Batching known = learned(any -> 0);
+    Batching changed = known.in(window(), 8).in(window(), replicas);
+    grid = TimeGrid.endingAt(NOW.plusSeconds(seconds), 15, POINTS);
+
+    assertThat(capacity(changed.in(window(), replicas)).tokensPerSecond())
+        .isCloseTo(ranks * capacity(known).tokensPerSecond(), withinPercentage(0.1));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.productify.optimizer.simulation.prometheus;
 import static io.productify.optimizer.simulation.prometheus.QueryResults.one;
 
 import io.productify.optimizer.simulation.prometheus.QueryResults.Result;
+import io.productify.optimizer.load.source.ModelSeries;
 import java.util.List;
 import java.util.function.LongToDoubleFunction;
 
@@ -15,8 +16,8 @@ record ModelResults(Scrapes scrapes) {
     TimeSeries prompt = series("prompt tokens");
     TimeSeries cached = series("cached tokens");
     TimeSeries generated = series("generated tokens");
-    TimeSeries gaps = series("gaps");
     TimeSeries gapSeconds = series("gap seconds");
+    TimeSeries waiting = series("waiting");
     TimeSeries arrivals = series("arrivals");
     LongToDoubleFunction tokens = at -> prompt.rate(at, span) + generated.rate(at, span);
     TimeSeries warmCached = series("warm cached tokens");
@@ -44,9 +45,11 @@ record ModelResults(Scrapes scrapes) {
       case "model WARM_HIT_RATE" -> one(warmHitRate);
       case "model GENERATED_TOKENS" -> one(at -> generated.rate(at, span));
       case "model FIRST_TOKENS" -> one(at -> scrapes.rate(Scrapes.REQUESTS, at, span));
-      case "model TOKEN_TIME" -> one(at -> gapSeconds.rate(at, span) / gaps.rate(at, span));
+      case "model TOKEN_TIME" -> one(at -> gapSeconds.rate(at, span) / generated.rate(at, span));
       case "model READY_REPLICAS" -> one(scrapes.gauge(Scrapes.Gauge.READY)::at);
-      case "model WAITING_REQUESTS" -> one(series("waiting")::at);
+      case "model WAITING_REQUESTS" -> one(waiting::at);
+      case "model QUEUE_GROWTH" ->
+          one(at -> (waiting.at(at) - waiting.at(at - ModelSeries.GROWTH_SECONDS)) / ModelSeries.GROWTH_SECONDS);
       case "model MOST_RUNNING" -> one(series("most running")::at);
       case "model USED_CACHE" -> one(series("used cache")::at);
       default -> new QueryResults(scrapes).ofService(query);

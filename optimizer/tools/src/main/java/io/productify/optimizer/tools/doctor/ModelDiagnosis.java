@@ -16,8 +16,9 @@ record ModelDiagnosis(MetricsWindow window, Platform platform) {
   private static final int LONG_RESPONSE = 5;
 
   List<Finding> findings() {
-    if (!window.present().containsAll(ModelWindow.REQUIRED)) {
-      return List.of(Finding.fault("tokens", ModelWindow.INCOMPLETE));
+    Optional<String> fault = ModelWindow.fault(window);
+    if (fault.isPresent()) {
+      return List.of(Finding.fault("tokens", fault.get()));
     }
     String tokens = TextTable.decimal(level(Series.COMPUTED_TOKENS), 0);
     return Stream.concat(

@@ -3,6 +3,7 @@ package io.productify.optimizer.adapters.prometheus.queries;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
 import io.productify.optimizer.adapters.prometheus.promql.Grouping;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
+import io.productify.optimizer.adapters.prometheus.promql.ScrapeTargets;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.source.ModelSeries;
@@ -54,9 +55,9 @@ public record ModelQueries(SourceQueries load) {
     String waiting = selector(each, model(each).waiting());
     return "%s * clamp_min(%s / (1 + %s), 1)"
         .formatted(
-            rate(each, firstTokens(each, "_count"), span),
-            each.ofTargets("avg_over_time(%s[%ds])".formatted(waiting, span)),
-            rate(each, firstTokens(each, "_sum"), span));
+            rate(each, each.convention().requests(), span),
+            ofServers(each, "avg_over_time(%s[%ds])".formatted(waiting, span)),
+            rate(each, new Selector(firstTokens(each, "_sum").metric(), List.of()), span));
   }
 
   private Optional<String> ofColdCaches(int span) {
@@ -87,9 +88,7 @@ public record ModelQueries(SourceQueries load) {
   }
 
   private static String warm(SourceSeries each) {
-    return each.ofTargets(
-        "%s offset %ds"
-            .formatted(selector(each, model(each).running()), ModelSeries.WARM_UP_SECONDS));
+    return earlier(each, model(each).running(), ModelSeries.WARM_UP_SECONDS);
   }
 
   /**
@@ -98,11 +97,13 @@ public record ModelQueries(SourceQueries load) {
    */
   public String lateShare(int span) {
     return "1 - %s / %s"
-        .formatted(sum(each -> rate(each, inTime(each), span)), firstTokenRate(span));
+        .formatted(
+            sum(each -> rate(each, inTime(each), span)),
+            sum(each -> rate(each, firstTokens(each, "_count"), span)));
   }
 
   private String firstTokenRate(int span) {
-    return sum(each -> rate(each, firstTokens(each, "_count"), span));
+    return sum(each -> rate(each, each.convention().requests(), span));
   }
 
   private static Selector firstTokens(SourceSeries each, String suffix) {
@@ -138,15 +139,22 @@ public record ModelQueries(SourceQueries load) {
         Series.TOKEN_TIME,
         rate(model -> model.tokenTime().part("_sum"), span)
             + " / "
-            + rate(model -> model.tokenTime().part("_count"), span));
+            + rate(ModelSeries::generated, span));
     queries.put(
         Series.READY_REPLICAS,
         grouping.aggregate("count", load.first(each -> rate(each, model(each).generated(), span))));
-    queries.put(Series.WAITING_REQUESTS, sum(each -> gauge(each, model(each).waiting())));
+    queries.put(Series.WAITING_REQUESTS, sum(each -> waitingForASlot(each, 0)));
+    queries.put(
+        Series.QUEUE_GROWTH,
+        sum(each -> waitingForASlot(each, 0) + " - " + waitingForASlot(each, ModelSeries.GROWTH_SECONDS))
+            + " / " + ModelSeries.GROWTH_SECONDS);
+    queries.put(Series.HUNG_REQUESTS, sum(each -> hung(each, Math.max(span, ModelSeries.HUNG_SECONDS))));
+    load.sum(each -> model(each).split().map(series -> gauge(each, series) + " >= bool 0"))
+        .ifPresent(query -> queries.put(Series.SPLIT_SERVERS, query));
     queries.put(
         Series.MOST_RUNNING,
         grouping.aggregate("max", load.first(each -> gauge(each, model(each).running()))));
-    load.sum(each -> model(each).rejected().map(counter -> rate(each, counter, span)))
+    load.sum(each -> model(each).rejected().map(counter -> rejected(each, counter, span)))
         .ifPresent(query -> queries.put(Series.REJECTED_REQUESTS, query));
     cachedTokens(span).ifPresent(query -> queries.put(Series.CACHED_TOKENS, query));
     warmHitRate(span).ifPresent(query -> queries.put(Series.WARM_HIT_RATE, query));
@@ -155,13 +163,43 @@ public record ModelQueries(SourceQueries load) {
     return queries;
   }
 
+  private static String waitingForASlot(SourceSeries each, int secondsAgo) {
+    String all = earlier(each, model(each).waiting(), secondsAgo);
+    return model(each)
+        .deferred()
+        .map(deferred -> "(%1$s - %2$s or %1$s)".formatted(all, earlier(each, deferred, secondsAgo)))
+        .orElse(all);
+  }
+
+  /** A request that has just reached an idle server has had no token either, so it must be older. */
+  private String hung(SourceSeries each, int span) {
+    ModelSeries model = model(each);
+    return "%s + %s and %s + %s > 0 and %s + %s == 0"
+        .formatted(
+            gauge(each, model.running()),
+            gauge(each, model.waiting()),
+            earlier(each, model.running(), span),
+            earlier(each, model.waiting(), span),
+            rate(each, model.prompt(), span),
+            rate(each, model.generated(), span));
+  }
+
+  /** The counter may name no model, so it belongs to that of its server. */
+  private String rejected(SourceSeries each, Selector counter, int span) {
+    return "0 * %s + on %s group_left () %s"
+        .formatted(
+            gauge(each, model(each).running()),
+            PromQl.labels(ScrapeTargets.TARGET_LABELS),
+            each.targets().ratesBy(List.of(), load.rates().of(counter, span)));
+  }
+
   private static ModelSeries model(SourceSeries each) {
     return each.convention().model().orElseThrow();
   }
 
   /** Each engine of a replica has a cache of its own. */
   private static String meanOfEngines(SourceSeries each, Selector gauge) {
-    return gauge(each, gauge) + " / " + each.ofTargets(selector(each, gauge) + " >= bool 0");
+    return gauge(each, gauge) + " / " + ofServers(each, selector(each, gauge) + " >= bool 0");
   }
 
   private String sum(Function<SourceSeries, String> ofTargets) {
@@ -173,11 +211,20 @@ public record ModelQueries(SourceQueries load) {
   }
 
   private String rate(SourceSeries each, Selector counter, int span) {
-    return each.ofTargets(load.rates().of(counter.where(each.matchers()), span));
+    return ofServers(each, load.rates().of(counter.where(each.matchers()), span));
   }
 
   private static String gauge(SourceSeries each, Selector gauge) {
-    return each.ofTargets(selector(each, gauge));
+    return earlier(each, gauge, 0);
+  }
+
+  private static String earlier(SourceSeries each, Selector gauge, int seconds) {
+    return ofServers(each, selector(each, gauge) + (seconds > 0 ? " offset " + seconds + "s" : ""));
+  }
+
+  /** Ranks that compute the same requests repeat their series. Those of data parallelism add up. */
+  private static String ofServers(SourceSeries each, String series) {
+    return each.ofTargets("max without (tp_rank,pp_rank,moe_ep_rank) (%s)".formatted(series));
   }
 
   private static String selector(SourceSeries each, Selector metric) {

@@ -5,6 +5,7 @@ import io.productify.optimizer.adapters.prometheus.promql.Grouping;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.promql.ScrapeTargets;
 import io.productify.optimizer.adapters.prometheus.settings.SeriesSettings;
+import io.productify.optimizer.load.Identity;
 import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.source.Endings;
@@ -13,6 +14,7 @@ import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.LoadSource.Convention;
 import io.productify.optimizer.load.source.LoadSource.ResponseTime;
 import io.productify.optimizer.load.source.Naming;
+import io.productify.optimizer.load.source.PodNames;
 import io.productify.optimizer.load.source.Selector;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,15 +107,27 @@ public final class SourceQueries implements LoadQueries {
         settings.matchersOf(target.identity(), label, naming.namespaceLabel());
     matchers.set(0, PromQl.matching(label, naming.valueOf(matchers.get(0).value())));
     matchers.addAll(naming.further());
+    String exported = naming.namespaceLabel().filter(each -> each.startsWith(Naming.EXPORTED)).isPresent() ? Naming.EXPORTED : "";
+    ownPods(target).ifPresent(pods -> matchers.add(PromQl.matching(exported + "pod", pods + "|")));
     return matchers;
   }
 
-  /** A load that is changing its convention has none. */
+  /** The name of a model is not that of a workload, and several may serve it. */
+  private Optional<String> ownPods(ScalingTarget target) {
+    Identity identity = target.identity();
+    return new PodNames(identity.job(), target.name())
+        .withAnyEnding(PromQl::literal)
+        .filter(_ -> source.model().isPresent())
+        .filter(_ -> identity.matchers().stream().noneMatch(each -> each.label().endsWith("pod")));
+  }
+
+  /** A load that is changing its convention has none, and nor has one of some pods. */
   @Override
   public Optional<Members> members() {
     return Optional.of(candidates.get(0))
         .filter(only ->
             candidates.size() == 1
+                && ownPods(target()).isEmpty()
                 && only.endings().callers().stream()
                     .allMatch(caller -> caller.naming().labels().size() == 1))
         .map(SourceSeries::members);

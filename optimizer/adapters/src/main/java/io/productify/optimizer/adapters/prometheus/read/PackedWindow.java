@@ -34,6 +34,7 @@ final class PackedWindow {
           Series.FIRST_TOKENS,
           Series.TOKEN_TIME,
           Series.WAITING_REQUESTS,
+          Series.QUEUE_GROWTH,
           Series.REJECTED_REQUESTS,
           Series.MOST_RUNNING);
 
@@ -55,7 +56,7 @@ final class PackedWindow {
       int end = 1 + grid.nearestIndex(window.newestSampleEpochSecond(series).orElseThrow());
       // The console plots the first tokens of model servers.
       boolean plotted =
-          series == Series.RESPONSE_TIME && window.present().contains(Series.TOKEN_TIME);
+          series == Series.RESPONSE_TIME && window.present().contains(Series.COMPUTED_TOKENS);
       int start = WHOLE.contains(series) || plotted ? 0 : Math.max(0, end - NEWEST_SAMPLES);
       float[] values = new float[end - start];
       for (int i = start; i < end; i++) {

@@ -79,7 +79,7 @@ record Counter(SampleSeries series, int from, int until, double start, double en
         increase > 0 && value(from) >= 0
             ? sampled * value(from) / increase
             : Double.POSITIVE_INFINITY;
-    // The two versions apply the two bounds in another order.
+    // Prometheus 2.51 has swapped the two bounds. Up to 2.55 a new series then differs a little.
     double before =
         closed
             ? reach(Math.min(time(from) - start, toZero), interval)

@@ -63,9 +63,11 @@ public final class LoadSourceFile {
           "generated_tokens",
           "token_time",
           "waiting",
+          "deferred",
           "running",
           "cache",
           "rejected",
+          "split",
           "first_token_seconds");
   private static final List<String> QUEUE_KEYS =
       List.of(
@@ -208,8 +210,8 @@ public final class LoadSourceFile {
 
   private static ModelSeries model(Object given, YamlFields convention, boolean perReplica) {
     require(
-        perReplica && convention.has("histogram") && convention.has("errors"),
-        "it needs per_replica, errors, and the histogram of first tokens");
+        perReplica && convention.has("histogram"),
+        "it needs per_replica, and the histogram of first tokens");
     YamlFields fields = YamlFields.of(given, MODEL_KEYS);
     Function<String, Selector> series = seriesOf(convention);
     Object limit = fields.values().get("first_token_seconds");
@@ -223,9 +225,11 @@ public final class LoadSourceFile {
         fields.one("generated_tokens", series),
         fields.one("token_time", series),
         fields.one("waiting", series),
+        fields.optional("deferred", series),
         fields.one("running", series),
         fields.optional("cache", series),
         fields.optional("rejected", series),
+        fields.optional("split", series),
         seconds.doubleValue());
   }
 
