@@ -76,7 +76,7 @@ class RealModelServersTest {
       series.counter("sglang:http_responses_total{status_code=503,endpoint=/health,instance=s%d}".formatted(i), 1);
       for (String engine : List.of("0", "1")) {
         vllm(series, "model_name=ranks,engine=%s,instance=k%d:800%1$s".formatted(engine, i), 0);
-        String pod = "chat%s-6d4f8b7c9d-bbbb%d".formatted(engine.equals("0") ? "" : "-spot", i);
+        String pod = "chat%s-6d4f8b7c9d-bbbb%d".formatted(engine.equals("0") ? "" : "-spot", i + 4);
         vllm(series, "model_name=shared,engine=0,instance=%s,pod=%1$s".formatted(pod), 0);
       }
       vllm(series, "model_name=drafted,engine=0,instance=d" + i, 0);
@@ -212,7 +212,7 @@ class RealModelServersTest {
 
   /** At one queued replica five times as many requests wait as its first tokens explain. */
   @ParameterizedTest
-  @CsvSource({"vllm:chat, 10000", "sglang:chat, 10000", "sglang:mixed, 10000", "sglang:batch, 10000", "vllm:queued, 20000"})
+  @CsvSource({"vllm:chat, 10000", "sglang:chat, 10000", "sglang:mixed, 10000", "sglang:batch, 10000", "vllm:adapters, 10000", "vllm:queued, 20000"})
   void theHistoryIsInTheTokensThatArrived(String load, double tokens) {
     assertThat(history(load, 3)).containsOnly(new double[] {tokens}, within(1e-3));
   }

@@ -112,7 +112,8 @@ public final class MetricsWindow {
   public Set<Series> negative() {
     Set<Series> negative = EnumSet.noneOf(Series.class);
     columns.forEach((series, values) -> {
-      if (values[lastFiniteIndex(values)] < 0
+      if (series != Series.QUEUE_GROWTH
+          && values[lastFiniteIndex(values)] < 0
           && Arrays.stream(values).anyMatch(value -> value >= 0)) {
         negative.add(series);
       }

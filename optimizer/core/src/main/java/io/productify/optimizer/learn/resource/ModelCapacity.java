@@ -125,7 +125,7 @@ public record ModelCapacity(
                         Resource.HIGHEST_UTILIZATION * usable, replica.utilizationWith(running))),
                 Map.entry(
                     Limit.RISE,
-                    Math.max(LEAST_TARGET, full / (1 + MEAN_CHANGES_OF_A_RISE * meanChange))),
+                    Math.max(LEAST_TARGET, usable / (1 + MEAN_CHANGES_OF_A_RISE * meanChange))),
                 Map.entry(Limit.FIRST_TOKEN, Math.max(LEAST_TARGET, firstToken.utilization())),
                 Map.entry(
                     Limit.TOKEN_TIME,

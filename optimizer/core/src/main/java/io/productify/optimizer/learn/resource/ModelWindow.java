@@ -38,6 +38,9 @@ public final class ModelWindow {
   /** Fewer requests tell no size, so a quiet service is averaged for longer. */
   private static final double TELLING_REQUESTS = 200;
 
+  /** Most responses with fewer tokens in the mean have no time between two of them. */
+  private static final double LEAST_GENERATED = 1.5;
+
   /** Cold caches that cause a smaller share of the tokens are within the noise. */
   private static final double COLD_SHARE = 0.02;
 
@@ -74,7 +77,8 @@ public final class ModelWindow {
     this.replicas = column(window, Series.READY_REPLICAS);
     this.cached = column(window, Series.CACHED_TOKENS);
     this.warmHitRate = column(window, Series.WARM_HIT_RATE);
-    boolean generates = Arrays.stream(column(window, Series.TOKEN_TIME)).anyMatch(time -> time > 0);
+    boolean generates =
+        sum(column(window, Series.GENERATED_TOKENS)) >= LEAST_GENERATED * sum(firstTokens);
     this.generated = generates ? column(window, Series.GENERATED_TOKENS) : firstTokens;
     this.tokenTime = generates ? column(window, Series.TOKEN_TIME) : firstTokenTime;
     this.cache = generates ? column(window, Series.USED_CACHE) : grid.missing();
@@ -83,6 +87,10 @@ public final class ModelWindow {
         generates
             ? column(window, Series.MOST_RUNNING)
             : IntStream.range(0, grid.length()).mapToDouble(this::runningByLittlesLaw).toArray();
+  }
+
+  private static double sum(double[] values) {
+    return Arrays.stream(values).filter(Double::isFinite).sum();
   }
 
   private double runningByLittlesLaw(int i) {

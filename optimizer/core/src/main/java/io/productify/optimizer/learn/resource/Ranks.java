@@ -21,14 +21,13 @@ public record Ranks(long count, long replicas, long sinceEpochSecond, long uneve
     long now = window.grid().endEpochSecond();
     long since = running == replicas || replicas < 0 ? sinceEpochSecond : now;
     double servers = window.steadyReplicas(STEADY_SECONDS);
-    if (running == 0 || now - since < STEADY_SECONDS || !(servers >= running)) {
-      return new Ranks(count, running, since, 0);
+    boolean steady = running > 0 && now - since >= STEADY_SECONDS && servers >= running;
+    if (steady && servers % running == 0) {
+      return new Ranks(Math.round(servers / running), running, since, 0);
     }
-    long all = Math.round(servers);
-    // Too few ranks only cost replicas, and too many cause an overload.
-    return all % running == 0
-        ? new Ranks(all / running, running, since, 0)
-        : new Ranks(Math.min(count, Math.ceilDiv(all, running)), running, since, all);
+    // Too few ranks only cost replicas, and too many cause an overload, so they fall at once.
+    double most = running > 0 ? Math.max(1, Math.floor(window.steadyReplicas(1) / running)) : Double.NaN;
+    return new Ranks(most < count ? Math.round(most) : count, running, since, steady ? Math.round(servers) : 0);
   }
 
   Ranks exchange(Checkpoint state) {

@@ -55,7 +55,7 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
             new Outcomes.Query(
                 query.seconds(),
                 query.latencySeconds(),
-                query.ordered(),
+                query.ordered() * (int) learned.demands().batching().ranks().count(),
                 query.orderSeconds(),
                 0,
                 Optional.empty()));

@@ -24,6 +24,7 @@ final class ModelCounters {
   private double warmCachedTokens;
   private double warmPromptTokens;
   private double generatedTokens;
+  private double gaps;
   private double gapSeconds;
 
   /**
@@ -54,6 +55,7 @@ final class ModelCounters {
   /** Counts further tokens, each of which came some seconds after the one before. */
   void generated(long tokens, double seconds) {
     generatedTokens += (double) tokens;
+    gaps += (double) tokens;
     gapSeconds += (double) tokens * seconds;
   }
 
@@ -95,6 +97,7 @@ final class ModelCounters {
         new Exported("warm cached tokens", () -> warmCachedTokens),
         new Exported("warm prompt tokens", () -> warmPromptTokens),
         new Exported("generated tokens", () -> generatedTokens),
+        new Exported("gaps", () -> gaps),
         new Exported("gap seconds", () -> gapSeconds));
   }
 }

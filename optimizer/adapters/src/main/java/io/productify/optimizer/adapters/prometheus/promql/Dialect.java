@@ -29,7 +29,7 @@ public record Dialect(boolean nativeHistograms, boolean dottedLabels) {
   /** Tells whether a convention declares errors, in labels that the store can select. */
   public boolean selectsErrors(Convention convention) {
     Endings endings = convention.endings();
-    return !endings.errors().isEmpty()
+    return (!endings.errors().isEmpty() || convention.model().isPresent())
         && (dottedLabels
             || Stream.concat(
                     endings.statusLabels(convention.requests()).stream(),

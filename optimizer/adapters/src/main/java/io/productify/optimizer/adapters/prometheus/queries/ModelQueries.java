@@ -52,11 +52,10 @@ public record ModelQueries(SourceQueries load) {
    * low. A quotient of sums would take one full replica for all of them.
    */
   private String arrivals(SourceSeries each, int span) {
-    String waiting = selector(each, model(each).waiting());
     return "%s * clamp_min(%s / (1 + %s), 1)"
         .formatted(
             rate(each, each.convention().requests(), span),
-            ofServers(each, "avg_over_time(%s[%ds])".formatted(waiting, span)),
+            waitingForASlot(each, gauge -> ofServers(each, "avg_over_time(%s[%ds])".formatted(selector(each, gauge), span))),
             rate(each, new Selector(firstTokens(each, "_sum").metric(), List.of()), span));
   }
 
@@ -164,10 +163,14 @@ public record ModelQueries(SourceQueries load) {
   }
 
   private static String waitingForASlot(SourceSeries each, int secondsAgo) {
-    String all = earlier(each, model(each).waiting(), secondsAgo);
+    return waitingForASlot(each, gauge -> earlier(each, gauge, secondsAgo));
+  }
+
+  private static String waitingForASlot(SourceSeries each, Function<Selector, String> reading) {
+    String all = reading.apply(model(each).waiting());
     return model(each)
         .deferred()
-        .map(deferred -> "(%1$s - %2$s or %1$s)".formatted(all, earlier(each, deferred, secondsAgo)))
+        .map(deferred -> "(%1$s - %2$s or %1$s)".formatted(all, reading.apply(deferred)))
         .orElse(all);
   }
 

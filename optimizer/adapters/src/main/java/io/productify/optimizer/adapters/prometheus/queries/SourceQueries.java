@@ -116,7 +116,7 @@ public final class SourceQueries implements LoadQueries {
   private Optional<String> ownPods(ScalingTarget target) {
     Identity identity = target.identity();
     return new PodNames(identity.job(), target.name())
-        .withAnyEnding(PromQl::literal)
+        .ofReplicas(PromQl::literal)
         .filter(_ -> source.model().isPresent())
         .filter(_ -> identity.matchers().stream().noneMatch(each -> each.label().endsWith("pod")));
   }
