@@ -53,8 +53,10 @@ public record WorkloadLoad(String namespace, String kind, String name, String ca
           || (!canary.isEmpty() && !load.load().isOfAMesh() && isNamedBy(load, canary));
     }
     Predicate<String> isOwn = isAPodOf(name);
+    // Of a model, a plan reads only the pods of its workload.
     return load.pods().stream().anyMatch(isOwn)
-        && load.pods().stream().allMatch(canary.isEmpty() ? isOwn : isOwn.or(isAPodOf(canary)));
+        && (load.isOfAModel()
+            || load.pods().stream().allMatch(canary.isEmpty() ? isOwn : isOwn.or(isAPodOf(canary))));
   }
 
   private Predicate<String> isAPodOf(String workload) {
