@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Tells a ReplicaSet which pods to remove first. Those get a cost below 0, which is the cost of all
  * others. A cost that something else has set stays.
  *
- * <p>The cost overrides the spreading of pods, and a quiet zone has the least busy ones. So the last
- * pod of a zone gets none, or the last of a node where pods do not tell their zone.
+ * <p>The cost overrides the spreading of pods, and a quiet zone has the least busy ones. So the
+ * last pod of a zone gets none, or the last of a node where pods do not tell their zone.
  */
 record DeletionCosts(Api api) {
 
@@ -37,7 +37,8 @@ record DeletionCosts(Api api) {
         .filter(pod -> !pod.has("metadata/deletionTimestamp"))
         .forEach(pod -> {
           String name = pod.text("metadata/name");
-          places.put(name, pod.texts("metadata/labels").getOrDefault(ZONE, pod.text("spec/nodeName")));
+          places.put(
+              name, pod.texts("metadata/labels").getOrDefault(ZONE, pod.text("spec/nodeName")));
           if (annotation(pod, COST).equals(annotation(pod, OWN_COST))) {
             costs.put(name, annotation(pod, COST));
           }

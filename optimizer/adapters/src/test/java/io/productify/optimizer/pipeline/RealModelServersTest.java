@@ -72,8 +72,13 @@ class RealModelServersTest {
       sglang(series, "sglang:", "model_name=mixed,instance=m" + i, 0.2);
       sglang(series, "sglang:", "model_name=batch,instance=b" + i, 0);
       sglang(series, "sglang:", "model_name=full,instance=f" + i, 2);
-      series.counter("sglang:http_responses_total{status_code=503,endpoint=/generate,instance=f%d}".formatted(i), 1);
-      series.counter("sglang:http_responses_total{status_code=503,endpoint=/health,instance=s%d}".formatted(i), 1);
+      series.counter(
+          "sglang:http_responses_total{status_code=503,endpoint=/generate,instance=f%d}"
+              .formatted(i),
+          1);
+      series.counter(
+          "sglang:http_responses_total{status_code=503,endpoint=/health,instance=s%d}".formatted(i),
+          1);
       for (String engine : List.of("0", "1")) {
         vllm(series, "model_name=ranks,engine=%s,instance=k%d:800%1$s".formatted(engine, i), 0);
         String pod = "chat%s-6d4f8b7c9d-bbbb%d".formatted(engine.equals("0") ? "" : "-spot", i + 4);
@@ -81,16 +86,21 @@ class RealModelServersTest {
       }
       vllm(series, "model_name=drafted,engine=0,instance=d" + i, 0);
       vllm(series, "model_name=adapters,engine=0,instance=a" + i, 0);
-      series.gauge("vllm:num_requests_waiting_by_reason{reason=deferred,model_name=adapters,engine=0,instance=a%d}".formatted(i), 30);
+      series.gauge(
+          "vllm:num_requests_waiting_by_reason{reason=deferred,model_name=adapters,engine=0,instance=a%d}"
+              .formatted(i),
+          30);
       vllm(series, "model_name=split,engine=0,instance=p" + i, 0);
-      series.gauge("vllm:nixl_xfer_time_seconds_count{model_name=split,instance=p%d}".formatted(i), 0);
+      series.gauge(
+          "vllm:nixl_xfer_time_seconds_count{model_name=split,instance=p%d}".formatted(i), 0);
       vllm(series, "model_name=hung,engine=0,instance=h" + i, 0);
       vllm(series, "model_name=restarted,engine=0,instance=x" + i, 0);
       firstTokens(series, "vllm:", "model_name=bare,instance=i" + i, "2.5", 2);
     }
     String hung = "{model_name=hung,engine=0,instance=hangs}";
     series
-        .gauge("vllm:prompt_tokens_by_source_total" + hung.replace("{", "{source=local_compute,"), 9)
+        .gauge(
+            "vllm:prompt_tokens_by_source_total" + hung.replace("{", "{source=local_compute,"), 9)
         .gauge("vllm:generation_tokens_total" + hung, 9)
         .gauge("vllm:num_requests_running" + hung, 40)
         .gauge("vllm:num_requests_waiting" + hung, 80)
@@ -109,14 +119,15 @@ class RealModelServersTest {
     prometheus.close();
   }
 
-  private static void firstTokens(RemoteWrite series, String prefix, String labels, String bound, double rate) {
+  private static void firstTokens(
+      RemoteWrite series, String prefix, String labels, String bound, double rate) {
     String name = prefix + "time_to_first_token_seconds";
     series
         .counter("%s_count{%s}".formatted(name, labels), rate)
         .counter("%s_sum{%s}".formatted(name, labels), 1.1 * rate);
     Map.of("1.0", 0.5, bound, 0.995, "10.0", 1.0, "+Inf", 1.0)
-        .forEach(
-            (le, share) -> series.counter("%s_bucket{le=%s,%s}".formatted(name, le, labels), share * rate));
+        .forEach((le, share) ->
+            series.counter("%s_bucket{le=%s,%s}".formatted(name, le, labels), share * rate));
   }
 
   private static void vllm(RemoteWrite series, String labels, double rejected) {
@@ -131,10 +142,15 @@ class RealModelServersTest {
             "vllm:prompt_tokens_by_source_total{source=local_cache_hit,%s}".formatted(labels), hits)
         .counter("vllm:generation_tokens_total{%s}".formatted(labels), 500)
         .counter("vllm:admission_rejections_total{%s}".formatted(labels), rejected)
-        .histogram("vllm:inter_token_latency_seconds{%s}".formatted(labels), 500.0 / tokensOfAStep, 0.08 * tokensOfAStep)
+        .histogram(
+            "vllm:inter_token_latency_seconds{%s}".formatted(labels),
+            500.0 / tokensOfAStep,
+            0.08 * tokensOfAStep)
         .gauge(
             "vllm:num_requests_waiting{%s}".formatted(labels),
-            labels.endsWith("queued,engine=0,instance=i0") ? 16 : labels.contains("adapters") ? 30 : 0)
+            labels.endsWith("queued,engine=0,instance=i0")
+                ? 16
+                : labels.contains("adapters") ? 30 : 0)
         .gauge("vllm:num_requests_running{%s}".formatted(labels), 40)
         .gauge("vllm:kv_cache_usage_perc{%s}".formatted(labels), 0.25);
   }
@@ -148,7 +164,10 @@ class RealModelServersTest {
       firstTokens(series, prefix, "is_streaming=true," + labels, "2.0", streams);
     }
     series
-        .histogram(prefix + "time_to_first_token_seconds{is_streaming=false,%s}".formatted(labels), 2 - streams, 4)
+        .histogram(
+            prefix + "time_to_first_token_seconds{is_streaming=false,%s}".formatted(labels),
+            2 - streams,
+            4)
         .counter(prefix + "num_aborted_requests_total{%s}".formatted(labels), 0.1)
         .histogram(prefix + "inter_token_latency_seconds{%s}".formatted(labels), 500, 0.08);
     for (int i = 0; i < 4; i++) {
@@ -189,14 +208,26 @@ class RealModelServersTest {
   private static ScalingTarget target(String load) {
     return ScalingTarget.of(
         "models",
-        new Identity("chat", "", load.equals("vllm:shared") ? "deployment" : "", Optional.of(NamedLoad.parse(load, "")), List.of()),
+        new Identity(
+            "chat",
+            "",
+            load.equals("vllm:shared") ? "deployment" : "",
+            Optional.of(NamedLoad.parse(load, "")),
+            List.of()),
         "");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "vllm:chat, 2.5", "vllm:shared, 2.5", "vllm:drafted, 2.5", "vllm:adapters, 2.5", "vllm:restarted, 2.5",
-    "sglang:chat, 2", "sglang:renamed, 2", "sglang:mixed, 2"})
+    "vllm:chat, 2.5",
+    "vllm:shared, 2.5",
+    "vllm:drafted, 2.5",
+    "vllm:adapters, 2.5",
+    "vllm:restarted, 2.5",
+    "sglang:chat, 2",
+    "sglang:renamed, 2",
+    "sglang:mixed, 2"
+  })
   void theLoadAloneGivesAnSloOnTheFirstTokenAndAPlanInTokens(String load, double seconds) {
     Decision decision = plan(load, Map.of());
 
@@ -212,7 +243,14 @@ class RealModelServersTest {
 
   /** At one queued replica five times as many requests wait as its first tokens explain. */
   @ParameterizedTest
-  @CsvSource({"vllm:chat, 10000", "sglang:chat, 10000", "sglang:mixed, 10000", "sglang:batch, 10000", "vllm:adapters, 10000", "vllm:queued, 20000"})
+  @CsvSource({
+    "vllm:chat, 10000",
+    "sglang:chat, 10000",
+    "sglang:mixed, 10000",
+    "sglang:batch, 10000",
+    "vllm:adapters, 10000",
+    "vllm:queued, 20000"
+  })
   void theHistoryIsInTheTokensThatArrived(String load, double tokens) {
     assertThat(history(load, 3)).containsOnly(new double[] {tokens}, within(1e-3));
   }
@@ -231,12 +269,12 @@ class RealModelServersTest {
 
   private static PrometheusFleet fleet() {
     return new PrometheusFleet(
-            QueryApi.Connector.http(vertx, () -> {}),
-            new PrometheusSettings(
-                new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
-                new WindowSettings(15, 60, 600),
-                SeriesSettings.defaults()),
-            1000);
+        QueryApi.Connector.http(vertx, () -> {}),
+        new PrometheusSettings(
+            new Endpoint(prometheus.url(), Await.LIMIT_MILLIS, Optional.empty(), Access.open()),
+            new WindowSettings(15, 60, 600),
+            SeriesSettings.defaults()),
+        1000);
   }
 
   @ParameterizedTest
@@ -278,7 +316,8 @@ class RealModelServersTest {
 
   @Test
   void withoutStreamsThereIsAPlanThatSaysWhatItCannotSee() {
-    assertThat(plan("sglang:batch", Map.of()).reason()).contains("10000 tokens/s", "no first token is timed");
+    assertThat(plan("sglang:batch", Map.of()).reason())
+        .contains("10000 tokens/s", "no first token is timed");
   }
 
   @Test
@@ -286,7 +325,10 @@ class RealModelServersTest {
     assertThatThrownBy(() -> plan("vllm:split", Map.of()))
         .hasMessageContaining("separate prefill and decode pools are not supported");
     try (PrometheusFleet fleet = fleet()) {
-      assertThat(fleet.loads(Pipelines.NOW)).extracting(each -> each.load().text()).contains("vllm:chat", "sglang:renamed").doesNotContain("vllm:split");
+      assertThat(fleet.loads(Pipelines.NOW))
+          .extracting(each -> each.load().text())
+          .contains("vllm:chat", "sglang:renamed")
+          .doesNotContain("vllm:split");
     }
   }
 

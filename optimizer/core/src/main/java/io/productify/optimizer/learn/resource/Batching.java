@@ -18,7 +18,13 @@ public record Batching(
     long untilEpochSecond) {
 
   public static final Batching UNKNOWN =
-      new Batching(TokenTimes.UNKNOWN, LateTokens.NONE, FirstTokenTarget.UNKNOWN, Slots.UNKNOWN, Ranks.UNKNOWN, 0);
+      new Batching(
+          TokenTimes.UNKNOWN,
+          LateTokens.NONE,
+          FirstTokenTarget.UNKNOWN,
+          Slots.UNKNOWN,
+          Ranks.UNKNOWN,
+          0);
 
   /** At an SLO of 99 %, so many requests have about a thousand late ones. */
   private static final double REMEMBERED_REQUESTS = 100_000;
@@ -57,7 +63,8 @@ public record Batching(
 
   /** Compares the servers with the replicas of the caller, which are 0 while some start. */
   public Batching in(ModelWindow window, int replicas) {
-    return new Batching(times, late, target, slots, ranks.after(window, replicas), untilEpochSecond);
+    return new Batching(
+        times, late, target, slots, ranks.after(window, replicas), untilEpochSecond);
   }
 
   private static double kept(double requests) {

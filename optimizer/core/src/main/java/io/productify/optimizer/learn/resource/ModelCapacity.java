@@ -136,8 +136,10 @@ public record ModelCapacity(
             .min(Comparator.comparingDouble(Map.Entry::getValue))
             .orElseThrow();
     Resource gpu =
-        Resource.of("GPU", 1, replica.utilization(), replica.demand() / ranks).atMost(lowest.getValue());
-    return Optional.of(new ModelCapacity(gpu, lowest.getKey(), full, ranks * running, late, firstToken));
+        Resource.of("GPU", 1, replica.utilization(), replica.demand() / ranks)
+            .atMost(lowest.getValue());
+    return Optional.of(
+        new ModelCapacity(gpu, lowest.getKey(), full, ranks * running, late, firstToken));
   }
 
   /**

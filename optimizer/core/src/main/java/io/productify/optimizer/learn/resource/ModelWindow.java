@@ -18,8 +18,9 @@ import java.util.stream.IntStream;
  * The series of some model servers. An unknown value is {@code NaN}. A replica here is one scrape
  * target; {@link Ranks} tells how many of those a caller counts as one.
  *
- * <p>A server for embeddings or ranks generates nothing. Its one output stands for a generated token,
- * and its response time for the time of that token, which grows with the batch in the same way.
+ * <p>A server for embeddings or ranks generates nothing. Its one output stands for a generated
+ * token, and its response time for the time of that token, which grows with the batch in the same
+ * way.
  */
 public final class ModelWindow {
   /** No plan is made without these. */

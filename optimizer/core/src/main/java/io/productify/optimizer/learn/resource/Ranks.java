@@ -26,8 +26,10 @@ public record Ranks(long count, long replicas, long sinceEpochSecond, long uneve
       return new Ranks(Math.round(servers / running), running, since, 0);
     }
     // Too few ranks only cost replicas, and too many cause an overload, so they fall at once.
-    double most = running > 0 ? Math.max(1, Math.floor(window.steadyReplicas(1) / running)) : Double.NaN;
-    return new Ranks(most < count ? Math.round(most) : count, running, since, steady ? Math.round(servers) : 0);
+    double most =
+        running > 0 ? Math.max(1, Math.floor(window.steadyReplicas(1) / running)) : Double.NaN;
+    return new Ranks(
+        most < count ? Math.round(most) : count, running, since, steady ? Math.round(servers) : 0);
   }
 
   Ranks exchange(Checkpoint state) {

@@ -56,7 +56,8 @@ public record WorkloadLoad(String namespace, String kind, String name, String ca
     // Of a model, a plan reads only the pods of its workload.
     return load.pods().stream().anyMatch(isOwn)
         && (load.isOfAModel()
-            || load.pods().stream().allMatch(canary.isEmpty() ? isOwn : isOwn.or(isAPodOf(canary))));
+            || load.pods().stream()
+                .allMatch(canary.isEmpty() ? isOwn : isOwn.or(isAPodOf(canary))));
   }
 
   private Predicate<String> isAPodOf(String workload) {

@@ -54,13 +54,14 @@ public record PodNames(String kind, String workload) {
   }
 
   /**
-   * Returns the expression of the pods that serve as its replicas, also those of a group; empty for a
-   * kind whose pods may have other names.
+   * Returns the expression of the pods that serve as its replicas, also those of a group; empty for
+   * a kind whose pods may have other names.
    */
   public Optional<String> ofReplicas(UnaryOperator<String> literal) {
     return switch (kind) {
       case "deployment", "rollout" -> Optional.of(regex(literal));
-      case "statefulset", "leaderworkerset" -> Optional.of(literal.apply(workload) + "(?:" + ORDINAL + "){1,2}");
+      case "statefulset", "leaderworkerset" ->
+          Optional.of(literal.apply(workload) + "(?:" + ORDINAL + "){1,2}");
       default -> Optional.empty();
     };
   }

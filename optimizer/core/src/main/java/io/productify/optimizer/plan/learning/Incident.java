@@ -83,7 +83,8 @@ public record Incident(String symptom, Outlook outlook) {
                 Math.round(servers.waiting())
                     + " requests wait"
                     + (servers.firstTokenSeconds() > 0
-                        ? ", and a first token takes %s s".formatted(ResponseTimes.twoDigits(servers.firstTokenSeconds()))
+                        ? ", and a first token takes %s s"
+                            .formatted(ResponseTimes.twoDigits(servers.firstTokenSeconds()))
                         : ""),
                 Outlook.OPEN));
   }

@@ -71,14 +71,11 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
     MetricsWindow window = reading.window();
     Optional<String> fault = ModelWindow.fault(window);
     if (fault.isPresent()) {
-      throw new MetricsUnavailableException(fault.get(), List.of("tokens and requests in progress"));
+      throw new MetricsUnavailableException(
+          fault.get(), List.of("tokens and requests in progress"));
     }
     NewestInterval.Source source =
-        new NewestInterval.Source(
-            window,
-            reading.outcomes(),
-            times.baselineSeconds(),
-            0);
+        new NewestInterval.Source(window, reading.outcomes(), times.baselineSeconds(), 0);
     return CompletableFuture.completedStage((fleet, load) -> {
       Lesson lesson =
           lesson(
@@ -134,12 +131,17 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
     Optional<Counted> counted =
         read.newest
             .requests()
-            .flatMap(seen -> 
+            .flatMap(seen ->
                 read.late()
                     .map(SlowShare::most)
                     .or(() -> Optional.of(0.0).filter(_ -> seen.counted() == 0))
                     .map(late -> Counted.of(seen, late, servers)));
-    Batching measured = learned.demands().batching().after(servers).in(servers, read.fleet.pending() > 0 ? 0 : read.fleet.running());
+    Batching measured =
+        learned
+            .demands()
+            .batching()
+            .after(servers)
+            .in(servers, read.fleet.pending() > 0 ? 0 : read.fleet.running());
     Optional<MeanReplica> replica = MeanReplica.of(measured.times(), servers);
     Batching batching =
         counted

@@ -251,7 +251,8 @@ class ModelCapacityTest {
   /** The caller has had the same replicas for some seconds, and eight before. */
   @ParameterizedTest
   @CsvSource({"4, 300, 1", "2, 300, 2", "1, 300, 4", "2, 285, 1", "3, 300, 1", "0, 300, 1"})
-  void aReplicaHasTheCapacityOfItsRanksButNotOfServersThatDrain(int replicas, int seconds, int ranks) {
+  void aReplicaHasTheCapacityOfItsRanksButNotOfServersThatDrain(
+      int replicas, int seconds, int ranks) {
     run(ModelCapacityTest::wave, DEMAND);
     Batching known = learned(any -> 0);
     Batching changed = known.in(window(), 8).in(window(), replicas);

@@ -2,8 +2,8 @@ package io.productify.optimizer.simulation.prometheus;
 
 import static io.productify.optimizer.simulation.prometheus.QueryResults.one;
 
-import io.productify.optimizer.simulation.prometheus.QueryResults.Result;
 import io.productify.optimizer.load.source.ModelSeries;
+import io.productify.optimizer.simulation.prometheus.QueryResults.Result;
 import java.util.List;
 import java.util.function.LongToDoubleFunction;
 
@@ -49,7 +49,9 @@ record ModelResults(Scrapes scrapes) {
       case "model READY_REPLICAS" -> one(scrapes.gauge(Scrapes.Gauge.READY)::at);
       case "model WAITING_REQUESTS" -> one(waiting::at);
       case "model QUEUE_GROWTH" ->
-          one(at -> (waiting.at(at) - waiting.at(at - ModelSeries.GROWTH_SECONDS)) / ModelSeries.GROWTH_SECONDS);
+          one(at ->
+              (waiting.at(at) - waiting.at(at - ModelSeries.GROWTH_SECONDS))
+                  / ModelSeries.GROWTH_SECONDS);
       case "model MOST_RUNNING" -> one(series("most running")::at);
       case "model USED_CACHE" -> one(series("used cache")::at);
       default -> new QueryResults(scrapes).ofService(query);

@@ -55,7 +55,11 @@ public record ModelQueries(SourceQueries load) {
     return "%s * clamp_min(%s / (1 + %s), 1)"
         .formatted(
             rate(each, each.convention().requests(), span),
-            waitingForASlot(each, gauge -> ofServers(each, "avg_over_time(%s[%ds])".formatted(selector(each, gauge), span))),
+            waitingForASlot(
+                each,
+                gauge ->
+                    ofServers(
+                        each, "avg_over_time(%s[%ds])".formatted(selector(each, gauge), span))),
             rate(each, new Selector(firstTokens(each, "_sum").metric(), List.of()), span));
   }
 
@@ -145,9 +149,12 @@ public record ModelQueries(SourceQueries load) {
     queries.put(Series.WAITING_REQUESTS, sum(each -> waitingForASlot(each, 0)));
     queries.put(
         Series.QUEUE_GROWTH,
-        sum(each -> waitingForASlot(each, 0) + " - " + waitingForASlot(each, ModelSeries.GROWTH_SECONDS))
-            + " / " + ModelSeries.GROWTH_SECONDS);
-    queries.put(Series.HUNG_REQUESTS, sum(each -> hung(each, Math.max(span, ModelSeries.HUNG_SECONDS))));
+        sum(each ->
+            waitingForASlot(each, 0) + " - " + waitingForASlot(each, ModelSeries.GROWTH_SECONDS))
+            + " / "
+            + ModelSeries.GROWTH_SECONDS);
+    queries.put(
+        Series.HUNG_REQUESTS, sum(each -> hung(each, Math.max(span, ModelSeries.HUNG_SECONDS))));
     load.sum(each -> model(each).split().map(series -> gauge(each, series) + " >= bool 0"))
         .ifPresent(query -> queries.put(Series.SPLIT_SERVERS, query));
     queries.put(
@@ -174,7 +181,9 @@ public record ModelQueries(SourceQueries load) {
         .orElse(all);
   }
 
-  /** A request that has just reached an idle server has had no token either, so it must be older. */
+  /**
+   * A request that has just reached an idle server has had no token either, so it must be older.
+   */
   private String hung(SourceSeries each, int span) {
     ModelSeries model = model(each);
     return "%s + %s and %s + %s > 0 and %s + %s == 0"

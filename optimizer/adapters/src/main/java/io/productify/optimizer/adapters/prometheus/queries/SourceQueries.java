@@ -107,7 +107,10 @@ public final class SourceQueries implements LoadQueries {
         settings.matchersOf(target.identity(), label, naming.namespaceLabel());
     matchers.set(0, PromQl.matching(label, naming.valueOf(matchers.get(0).value())));
     matchers.addAll(naming.further());
-    String exported = naming.namespaceLabel().filter(each -> each.startsWith(Naming.EXPORTED)).isPresent() ? Naming.EXPORTED : "";
+    String exported =
+        naming.namespaceLabel().filter(each -> each.startsWith(Naming.EXPORTED)).isPresent()
+            ? Naming.EXPORTED
+            : "";
     ownPods(target).ifPresent(pods -> matchers.add(PromQl.matching(exported + "pod", pods + "|")));
     return matchers;
   }
