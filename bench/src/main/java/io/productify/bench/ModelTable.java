@@ -12,42 +12,51 @@ import io.productify.optimizer.simulation.service.Variation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongToDoubleFunction;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.apache.commons.math3.analysis.UnivariateFunction;
 import org.apache.commons.math3.analysis.interpolation.LinearInterpolator;
 
 /**
- * Plays two days of model servers after a week of history, beside KEDA on their running and waiting
- * requests. Its threshold and its minimum are tuned in hindsight on the same two days.
+ * Plays two days of model servers after a week of history, with ten seeds. The first seed is also
+ * played under KEDA on the running and waiting requests, tuned in hindsight on the same two days.
  *
  * @param chat the lengths of the requests to a chat
  * @param code those to a code assistant
  */
 public record ModelTable(List<Lengths> chat, List<Lengths> code, long seed) {
 
-  private static final String DAYS = "2d";
+  private static final int DAYS = 2;
+  private static final int SEEDS = 10;
+  private static final double PROMISED_PERCENT = 99;
+
+  private record Result(double good, double hours, long changes) {
+    static Result of(Timeline days) {
+      return new Result(days.good(), days.replicaHours(), days.changes());
+    }
+  }
 
   /**
    * Prints the table.
    *
-   * @param arguments the seed, and the files with the lengths of a chat and of a code assistant
+   * @param arguments the first seed, and the files with the lengths of a chat and a code assistant
    */
   public static void main(String[] arguments) throws IOException {
-    ModelTable table =
+    ModelTable first =
         new ModelTable(
             lengths(Path.of(arguments[1])),
             lengths(Path.of(arguments[2])),
             Long.parseLong(arguments[0]));
     System.out.println(
-        "first tokens on time, GPU-hours, and changes of the count\n| days | optimizer | KEDA | its threshold and minimum | ratio |");
-    List.copyOf(table.scenarios().entrySet()).parallelStream()
-        .map(each -> row(each.getKey(), each.getValue()))
-        .forEachOrdered(System.out::println);
+        "| days | meet the SLO | on time, least and mean | most changes a day | first seed | KEDA | ratio |");
+    first.scenarios().keySet().forEach(name -> System.out.println(first.row(name)));
   }
 
   /**
@@ -109,22 +118,33 @@ public record ModelTable(List<Lengths> chat, List<Lengths> code, long seed) {
     return second -> peak * day.value(Math.floorMod(second, 86_400) / 3600.0);
   }
 
-  private static String row(String name, Supplier<Scenario> scenario) {
-    Timeline ours = scenario.get().start().play(DAYS);
-    TunedKeda keda = TunedKeda.of(scenario, DAYS);
-    return String.format(
-        Locale.ROOT,
-        "| %s | %s | %s | %.0f requests, %d | %.2f |",
-        name,
-        cell(ours),
-        cell(keda.played()),
-        keda.openRequests(),
-        keda.minimum(),
-        ours.replicaHours() / keda.played().replicaHours());
+  private Supplier<Scenario> scenario(String name, long otherSeed) {
+    return Objects.requireNonNull(new ModelTable(chat, code, otherSeed).scenarios().get(name));
   }
 
-  static String cell(Timeline days) {
+  private String row(String name) {
+    List<Result> runs =
+        LongStream.range(seed, seed + SEEDS)
+            .parallel()
+            .mapToObj(each -> Result.of(scenario(name, each).get().start().play(DAYS + "d")))
+            .toList();
+    DoubleSummaryStatistics good = runs.stream().mapToDouble(Result::good).summaryStatistics();
+    Result keda = Result.of(TunedKeda.of(scenario(name, seed), DAYS + "d").played());
     return String.format(
-        Locale.ROOT, "%.2f %%, %.0f, %d", days.good(), days.replicaHours(), days.changes());
+        Locale.ROOT,
+        "| %s | %d | %.2f %%, %.2f %% | %.0f | %s | %s | %.2f |",
+        name,
+        runs.stream().filter(run -> run.good >= PROMISED_PERCENT).count(),
+        good.getMin(),
+        good.getAverage(),
+        runs.stream().mapToDouble(run -> (double) run.changes / DAYS).max().orElseThrow(),
+        cell(runs.getFirst()),
+        cell(keda),
+        runs.getFirst().hours / keda.hours);
+  }
+
+  private static String cell(Result days) {
+    return String.format(
+        Locale.ROOT, "%.2f %%, %.0f", days.good, days.hours);
   }
 }

@@ -131,8 +131,7 @@ class ModelServersTest {
     Run run =
         chat(seed)
             .model(servers)
-            .load(second ->
-                full * (2 + 4 * Math.clamp((Math.floorMod(second, 86_400) - 3600) / 7200.0, 0, 1)))
+            .load(second -> full * (2 + 4 * Math.clamp((second - 3600) / 7200.0, 0, 1)))
             .earlierCount(4)
             .start();
 

@@ -7,7 +7,7 @@ import java.util.Optional;
  *
  * @param demand the seconds of its GPU that a token takes now
  */
-public record MeanReplica(ModelWindow.Point now, double fixedSeconds, double demand) {
+public record MeanReplica(ModelWindow.Point now, double fixedSeconds, double demand, boolean generates) {
 
   /**
    * The recent token time counts as much as the usual one at this utilization. Below it, it is
@@ -27,7 +27,8 @@ public record MeanReplica(ModelWindow.Point now, double fixedSeconds, double dem
             now,
             times.fixedSeconds(),
             (used + TELLING_UTILIZATION)
-                / (now.tokens() + TELLING_UTILIZATION / times.secondsOfAToken())));
+                / (now.tokens() + TELLING_UTILIZATION / times.secondsOfAToken()),
+            window.generates()));
   }
 
   double utilization() {

@@ -52,6 +52,8 @@ public record ModelCapacity(
     TOKEN_TIME,
     SLOTS,
     CACHE,
+    /** A server that generates nothing has no slots. */
+    QUEUE,
     RISE
   }
 
@@ -120,7 +122,7 @@ public record ModelCapacity(
     Map.Entry<Limit, Double> lowest =
         Stream.of(
                 Map.entry(
-                    running < slots ? Limit.CACHE : Limit.SLOTS,
+                    running < slots ? Limit.CACHE : replica.generates() ? Limit.SLOTS : Limit.QUEUE,
                     Math.min(
                         Resource.HIGHEST_UTILIZATION * usable, replica.utilizationWith(running))),
                 Map.entry(

@@ -47,6 +47,7 @@ public final class ModelWindow {
 
   private final TimeGrid grid;
   private final double limitSeconds;
+  private final boolean generates;
   private final double[] tokens;
   private final double[] generated;
   private final double[] firstTokens;
@@ -78,24 +79,27 @@ public final class ModelWindow {
     this.replicas = column(window, Series.READY_REPLICAS);
     this.cached = column(window, Series.CACHED_TOKENS);
     this.warmHitRate = column(window, Series.WARM_HIT_RATE);
-    boolean generates =
+    this.generates =
         sum(column(window, Series.GENERATED_TOKENS)) >= LEAST_GENERATED * sum(firstTokens);
     this.generated = generates ? column(window, Series.GENERATED_TOKENS) : firstTokens;
     this.tokenTime = generates ? column(window, Series.TOKEN_TIME) : firstTokenTime;
     this.cache = generates ? column(window, Series.USED_CACHE) : grid.missing();
-    // The gauge is set after a step, which such a request does not outlast.
     this.mostRunning =
         generates
             ? column(window, Series.MOST_RUNNING)
-            : IntStream.range(0, grid.length()).mapToDouble(this::runningByLittlesLaw).toArray();
+            : IntStream.range(0, grid.length()).mapToDouble(this::openInTime).toArray();
   }
 
   private static double sum(double[] values) {
     return Arrays.stream(values).filter(Double::isFinite).sum();
   }
 
-  private double runningByLittlesLaw(int i) {
-    return Math.max(1, Math.ceil((firstTokens[i] * firstTokenTime[i] - waiting[i]) / replicas[i]));
+  /**
+   * Returns the requests that a replica may have open and still answer in time, by Little's law. No
+   * slots limit those of a server that generates nothing.
+   */
+  private double openInTime(int i) {
+    return Math.max(1, Math.ceil(firstTokens[i] * limitSeconds / replicas[i]));
   }
 
   /** Returns why the series of a window allow no plan; empty if they do. */
@@ -133,6 +137,10 @@ public final class ModelWindow {
     boolean isMeasured() {
       return requests > 0 && tokens > 0 && generated > 0 && tokenSeconds > 0;
     }
+  }
+
+  boolean generates() {
+    return generates;
   }
 
   TimeGrid grid() {

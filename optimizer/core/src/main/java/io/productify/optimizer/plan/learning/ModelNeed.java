@@ -14,6 +14,7 @@ import io.productify.optimizer.plan.reason.ModelReason;
 import io.productify.optimizer.plan.reason.Sized;
 import io.productify.optimizer.plan.request.SpareReplicas;
 import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
 
 /**
  * Model servers need the replicas that compute the tokens of their requests at the target
@@ -42,8 +43,11 @@ record ModelNeed(
    */
   private static final double TOLERANCE_WITH_LONG_PROMPTS = 0.5;
 
-  /** The share of the error budget below which further cold starts would endanger the SLO. */
+  /** One overload, or some cold starts, can spend this share of the error budget. */
   private static final double LOW_BUDGET = 0.5;
+
+  /** With so much more room than the target has, about a quarter as many first tokens are late. */
+  private static final double MOST_RESERVE = 0.2;
 
   @Override
   public Optional<MetricsWindow> modelSeries() {
@@ -81,10 +85,15 @@ record ModelNeed(
         (int) (ModelWindow.LAG_SECONDS + hitRate * ModelSeries.WARM_UP_SECONDS)
             / tokens.grid().stepSeconds();
     int last = forecast.horizonSteps() - 1;
+    IntToDoubleFunction coming =
+        step -> Math.max(forecast.median(step), forecast.median(Math.min(last, step + ahead)));
+    double reserve = reserve(headroom.slo());
     Headroom needed =
-        headroom.atLeast(
-            step -> Math.max(forecast.median(step), forecast.median(Math.min(last, step + ahead))),
-            "the forecast");
+        headroom
+            .atLeast(coming, "the forecast")
+            .atLeast(
+                step -> (1 + reserve) * coming.applyAsDouble(step),
+                "the forecast and more, because the error budget is low");
     double tolerance = tolerance(headroom.slo());
     double present = each * (fleet.withPending() - spare.within(fleet.withPending()));
     return needed.atLeast(
@@ -93,21 +102,31 @@ record ModelNeed(
   }
 
   /**
+   * Returns the room that wins back a part of the error budget. The target alone would spend nearly
+   * all of it on ordinary traffic, and leave nothing for an overload.
+   */
+  private double reserve(SloStatus slo) {
+    double lacking = 1 - slo.budgetLeft() / LOW_BUDGET;
+    return lacking > 0 && !hasTooLongPrompts() ? MOST_RESERVE * Math.min(1, lacking) : 0;
+  }
+
+  /**
    * Returns the load to plan for. Each change leaves some room, so that noise does not cause the
-   * next one at once: a scale-up adds at least half of {@link #leastTolerance}, and a scale-down
-   * keeps half of the tolerance.
+   * next one at once: it is at least a tenth of the replicas, a scale-up adds at least half of
+   * {@link #leastTolerance}, and a scale-down keeps half of the tolerance.
    *
    * @param present the tokens per second that the present replicas compute
    */
   private double withTolerance(double load, double present, double tolerance) {
+    double change = each * Math.max(1, Math.rint(LEAST_TOLERANCE * present / each));
     if (load > present) {
-      return Math.max(
-          load, each * (double) Math.round((1 + leastTolerance() / 2) * present / each));
+      double half = each * Math.rint(leastTolerance() / 2 * present / each);
+      return Math.max(load, present + Math.max(change - each / 2, half));
     }
     if (load > present - each) {
       return load;
     }
-    return present - each < (1 + tolerance) * load ? present : (1 + tolerance / 2) * load;
+    return present - change < (1 + tolerance) * load ? present : (1 + tolerance / 2) * load;
   }
 
   /**

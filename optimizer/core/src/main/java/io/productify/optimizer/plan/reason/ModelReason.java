@@ -52,6 +52,7 @@ public final class ModelReason {
       case RISE -> "the rest is for a rise of the load while a replica starts";
       case SLOTS ->
           "a replica is known to run %d requests at once".formatted(Math.round(capacity.slots()));
+      case QUEUE -> "beyond it requests queue";
       case CACHE ->
           "the cache of a replica holds %d requests".formatted(Math.round(capacity.slots()));
     };

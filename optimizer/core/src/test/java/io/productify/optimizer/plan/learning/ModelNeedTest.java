@@ -59,14 +59,17 @@ class ModelNeedTest {
     "a need within the tolerance keeps the count, 40, 36, 0, 1, 40",
     "a scale-down ends in the middle of the tolerance, 40, 30, 0, 1, 32",
     "a small fleet grows by one, 10, 10.1, 0, 1, 11",
-    "a large fleet grows by half of the tolerance, 100, 100.1, 0, 1, 105",
+    "a large fleet grows by a tenth, 100, 100.1, 0, 1, 110",
+    "and shrinks by no less, 100, 85, 0, 1, 100",
+    "half a low error budget adds a tenth, 10, 9.9, 0, 0.25, 11",
+    "and a spent one a fifth, 10, 9.9, 0, -3, 12",
     "a large rise gets no more than it needs, 100, 120, 0, 1, 120",
     "a prefix cache widens the tolerance, 40, 30, 0.7, 1, 40",
     "but adds no cold replicas to a scale-up, 10, 10.1, 0.7, 0.4, 11",
     "but only by half of its hit rate, 40, 24, 0.7, 1, 29",
     "a low error budget widens it further, 40, 24, 0.7, 0.4, 40",
-    "but only to twice the need, 40, 16, 0.9, 0.4, 24",
-    "and not without a cache, 40, 30, 0, 0.4, 32"
+    "but only to twice the need, 40, 16, 0.9, 0.4, 25",
+    "and not without a cache, 40, 30, 0, 0.4, 33"
   })
   void aSteadyLoadChangesTheCountOnlyBeyondTheTolerance(
       String claim, int running, double load, double hitRate, double budgetLeft, int count) {
