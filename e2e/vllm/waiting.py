@@ -33,7 +33,7 @@ class WaitingExecutor(Executor):  # type: ignore[misc]
         """Describes a worker with one layer and a gibibyte of cache."""
         match method:
             case "get_supported_tasks":
-                return [("generate",)]
+                return [("embed",) if self.vllm_config.model_config.runner_type == "pooling" else ("generate",)]
             case "determine_available_memory":
                 return [1 << 30]
             case "get_supported_kv_cache_layouts":
@@ -48,16 +48,19 @@ class WaitingExecutor(Executor):  # type: ignore[misc]
                 return [None]
 
     def execute_model(self, batch: SchedulerOutput, non_block: bool = False) -> Any:
-        """Gives a token to each request whose prompt has been read. The cache is too large for any preemption."""
+        """Gives a token or an embedding to each request whose prompt has been read. Nothing is ever preempted."""
         for request in batch.scheduled_new_reqs:
             self.unread_prompt[request.req_id] = len(request.prompt_token_ids) - request.num_computed_tokens
         for name, tokens in batch.num_scheduled_tokens.items():
             self.unread_prompt[name] -= tokens
         names = list(batch.num_scheduled_tokens)
+        pools = self.vllm_config.model_config.runner_type == "pooling"
+        read = [self.unread_prompt[name] <= 0 for name in names]
         output = ModelRunnerOutput(
             req_ids=names,
             req_id_to_index={name: index for index, name in enumerate(names)},
-            sampled_token_ids=[[] if self.unread_prompt[name] > 0 else [GENERATED_TOKEN] for name in names],
+            sampled_token_ids=[[GENERATED_TOKEN] if done and not pools else [] for done in read],
+            pooler_output=[torch.ones(4) if done else None for done in read] if pools else None,
         )
         for name in batch.finished_req_ids:
             self.unread_prompt.pop(name, None)

@@ -144,7 +144,6 @@ public record ModelTable(List<Lengths> chat, List<Lengths> code, long seed) {
   }
 
   private static String cell(Result days) {
-    return String.format(
-        Locale.ROOT, "%.2f %%, %.0f", days.good, days.hours);
+    return String.format(Locale.ROOT, "%.2f %%, %.0f", days.good, days.hours);
   }
 }

@@ -56,10 +56,18 @@ class DeletionCostTest {
   /**
    * Of eight pods, the first is not measured, and the second has a cost from its user. The CPU of
    * the others rises with their index, and the open requests of a model fall.
+   *
+   * @param inAQuietZone below 0 if each pod has a zone of its own
    */
   @ParameterizedTest
-  @CsvSource({"shop, false, 0, 6, 7", "chat, true, 0, 2, 3", "zoned, false, 2, 3, 7"})
-  void theLeastBusyPodsGoFirstButNotTheLastOfAZone(String name, boolean model, int inAQuietZone, int third, int fourth) throws Exception {
+  @CsvSource({
+    "shop, false, 0, 6, 7",
+    "chat, true, 0, 2, 3",
+    "zoned, false, 2, 3, 7",
+    "spread, false, -1, 6, 7"
+  })
+  void theLeastBusyPodsGoFirstButNotTheLastOfAZone(
+      String name, boolean model, int inAQuietZone, int third, int fourth) throws Exception {
     Workload workload = cluster.deployment(name).create(8, 0).awaitReady(8);
     List<String> pods = pods(name);
     cluster.api.patch(
@@ -68,7 +76,11 @@ class DeletionCostTest {
     for (int i = 0; i < pods.size(); i++) {
       cluster.api.patch(
           PODS + "/" + pods.get(i),
-          "{'metadata':{'labels':{'topology.kubernetes.io/zone':'%s'}}}".formatted(i >= 2 && i < 2 + inAQuietZone ? "quiet" : "busy"));
+          "{'metadata':{'labels':{'topology.kubernetes.io/zone':'%s'}}}"
+              .formatted(
+                  inAQuietZone < 0
+                      ? "own-" + i
+                      : i >= 2 && i < 2 + inAQuietZone ? "quiet" : "busy"));
     }
     SampleWriter writer = new SampleWriter(cluster.prometheus.address());
     long now = Instant.now().getEpochSecond();
@@ -91,7 +103,6 @@ class DeletionCostTest {
     Await.until("the scale-down", () -> pods(name).size() == 4);
 
     assertThat(pods(name))
-        .containsExactly(
-            pods.get(0), pods.get(1), pods.get(third), pods.get(fourth));
+        .containsExactly(pods.get(0), pods.get(1), pods.get(third), pods.get(fourth));
   }
 }

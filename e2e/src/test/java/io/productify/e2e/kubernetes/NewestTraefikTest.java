@@ -53,7 +53,7 @@ class NewestTraefikTest {
       kind: Ingress
       metadata: {name: front}
       spec:
-        rules: [{http: {paths: [{path: /ingress, pathType: Prefix, backend: {service: {name: to-ingress, port: {number: 8000}}}}]}}]
+        rules: [{http: {paths: [{path: /ingress, pathType: Exact, backend: {service: {name: to-ingress, port: {number: 8000}}}}]}}]
       ---
       apiVersion: gateway.networking.k8s.io/v1
       kind: GatewayClass
@@ -99,7 +99,8 @@ class NewestTraefikTest {
       Await.until(
           "requests on each route",
           () -> {
-            KINDS.forEach(kind -> Http.answers("http://127.0.0.1:%d/%s".formatted(web, lower(kind))));
+            KINDS.forEach(
+                kind -> Http.answers("http://127.0.0.1:%d/%s".formatted(web, lower(kind))));
             return hasRates(prometheus);
           });
       OptimizerService optimizer = OptimizerService.reading(scene, TOKEN, prometheus, Map.of());

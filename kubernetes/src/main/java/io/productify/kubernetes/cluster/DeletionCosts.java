@@ -6,6 +6,8 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * others. A cost that something else has set stays.
  *
  * <p>The cost overrides the spreading of pods, and a quiet zone has the least busy ones. So the
- * last pod of a zone gets none, or the last of a node where pods do not tell their zone.
+ * last pod of a zone gets none while another zone has several. Pods without a zone go by node.
  */
 record DeletionCosts(Api api) {
 
@@ -43,14 +45,21 @@ record DeletionCosts(Api api) {
             costs.put(name, annotation(pod, COST));
           }
         });
+    List<String> candidates = new ArrayList<>(order.stream().filter(costs::containsKey).toList());
     List<String> leaving = new ArrayList<>();
-    for (String pod : order) {
-      if (leaving.size() < count
-          && costs.containsKey(pod)
-          && Collections.frequency(places.values(), places.get(pod)) > 1) {
-        leaving.add(pod);
-        places.remove(pod);
+    while (leaving.size() < count) {
+      boolean allAlone = Set.copyOf(places.values()).size() == places.size();
+      Optional<String> next =
+          candidates.stream()
+              .filter(
+                  pod -> allAlone || Collections.frequency(places.values(), places.get(pod)) > 1)
+              .findFirst();
+      if (next.isEmpty()) {
+        break;
       }
+      leaving.add(next.get());
+      candidates.remove(next.get());
+      places.remove(next.get());
     }
     costs.forEach((pod, before) -> {
       int rank = leaving.indexOf(pod);

@@ -84,6 +84,8 @@ class RealModelServersTest {
         String pod = "chat%s-6d4f8b7c9d-bbbb%d".formatted(engine.equals("0") ? "" : "-spot", i + 4);
         vllm(series, "model_name=shared,engine=0,instance=%s,pod=%1$s".formatted(pod), 0);
       }
+      vllm(series, "model_name=uneven,engine=0,instance=u" + i, 0);
+      series.gauge("vllm:num_requests_running{model_name=uneven,engine=1,instance=u" + i + "}", 3);
       vllm(series, "model_name=drafted,engine=0,instance=d" + i, 0);
       vllm(series, "model_name=adapters,engine=0,instance=a" + i, 0);
       series.gauge(
@@ -302,6 +304,11 @@ class RealModelServersTest {
 
     assertThat(decision.reason()).contains("20000 tokens/s", "known to run 80 requests");
     assertThat(decision.desired()[0]).isEqualTo(5);
+  }
+
+  @Test
+  void eachEngineCanRunWhatTheBusiestOneDoes() {
+    assertThat(plan("vllm:uneven", Map.of()).reason()).contains("known to run 80 requests");
   }
 
   @Test

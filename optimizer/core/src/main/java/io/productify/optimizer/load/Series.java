@@ -137,7 +137,7 @@ public enum Series {
   /** The requests per second that full replicas do not take. */
   REJECTED_REQUESTS,
 
-  /** The requests in the batch of the busiest replica. */
+  /** The requests in the batch of the busiest engine, times the engines of its server. */
   MOST_RUNNING,
 
   /** The used share of the key-value cache, summed over the replicas. */
@@ -150,7 +150,10 @@ public enum Series {
   HUNG_REQUESTS,
 
   /** The servers that only prefill or only decode. */
-  SPLIT_SERVERS;
+  SPLIT_SERVERS,
+
+  /** The engines of all servers. Each has its own slots. */
+  ENGINES;
 
   private final Optional<Weight> weight;
   private final List<Metric> metrics;

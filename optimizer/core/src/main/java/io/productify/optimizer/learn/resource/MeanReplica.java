@@ -7,7 +7,8 @@ import java.util.Optional;
  *
  * @param demand the seconds of its GPU that a token takes now
  */
-public record MeanReplica(ModelWindow.Point now, double fixedSeconds, double demand, boolean generates) {
+public record MeanReplica(
+    ModelWindow.Point now, double fixedSeconds, double demand, boolean generates) {
 
   /**
    * The recent token time counts as much as the usual one at this utilization. Below it, it is

@@ -79,6 +79,7 @@ class RealDoctorTest {
         .histogram("vllm:inter_token_latency_seconds{model_name=chat}", 500, 0.08)
         .gauge("vllm:num_requests_waiting{model_name=chat}", 0)
         .gauge("vllm:num_requests_running{model_name=chat}", 40)
+        .gauge("vllm:num_requests_running{model_name=chat,engine=1}", 30)
         .counter("vllm:time_to_first_token_seconds_count{model_name=bare}", 2)
         .scrapedEvery(60)
         .counter("http_server_request_duration_seconds_count{job=pushed}", 7)
@@ -158,6 +159,7 @@ class RealDoctorTest {
         "--load otel:pushed;0;7.0 requests/s",
         "vllm:chat;0;2500 are computed in a second",
         "--platform kubernetes vllm:chat;0;terminationGracePeriodSeconds are at least 100 s",
+        "vllm:chat;0;its concurrency_per_replica is 2 times",
         "vllm:bare;1;check that Prometheus keeps all of their series",
         "--load otel:pushed;0;a guess from the replica's size, so no served share is reported: set requests_per_second_per_replica",
         "http:catr;1;load = \"http:cart\"",

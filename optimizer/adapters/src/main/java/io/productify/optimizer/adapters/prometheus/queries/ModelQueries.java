@@ -157,9 +157,8 @@ public record ModelQueries(SourceQueries load) {
         Series.HUNG_REQUESTS, sum(each -> hung(each, Math.max(span, ModelSeries.HUNG_SECONDS))));
     load.sum(each -> model(each).split().map(series -> gauge(each, series) + " >= bool 0"))
         .ifPresent(query -> queries.put(Series.SPLIT_SERVERS, query));
-    queries.put(
-        Series.MOST_RUNNING,
-        grouping.aggregate("max", load.first(each -> gauge(each, model(each).running()))));
+    queries.put(Series.MOST_RUNNING, grouping.aggregate("max", load.first(ModelQueries::slots)));
+    queries.put(Series.ENGINES, sum(each -> engines(each, model(each).running())));
     load.sum(each -> model(each).rejected().map(counter -> rejected(each, counter, span)))
         .ifPresent(query -> queries.put(Series.REJECTED_REQUESTS, query));
     cachedTokens(span).ifPresent(query -> queries.put(Series.CACHED_TOKENS, query));
@@ -211,7 +210,17 @@ public record ModelQueries(SourceQueries load) {
 
   /** Each engine of a replica has a cache of its own. */
   private static String meanOfEngines(SourceSeries each, Selector gauge) {
-    return gauge(each, gauge) + " / " + ofServers(each, selector(each, gauge) + " >= bool 0");
+    return gauge(each, gauge) + " / " + engines(each, gauge);
+  }
+
+  private static String engines(SourceSeries each, Selector gauge) {
+    return ofServers(each, selector(each, gauge) + " >= bool 0");
+  }
+
+  /** The engines of a server have equal slots, so each can run what the busiest one does. */
+  private static String slots(SourceSeries each) {
+    Selector running = model(each).running();
+    return each.highestOfTargets(selector(each, running)) + " * " + engines(each, running);
   }
 
   private String sum(Function<SourceSeries, String> ofTargets) {

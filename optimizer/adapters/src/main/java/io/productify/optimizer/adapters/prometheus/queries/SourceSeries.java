@@ -99,6 +99,13 @@ public record SourceSeries(
     return targets.ratesBy(grouping().labels(), series);
   }
 
+  /** Returns the highest series of each target. */
+  String highestOfTargets(String series) {
+    List<String> labels =
+        Stream.concat(grouping().labels().stream(), ScrapeTargets.TARGET_LABELS.stream()).toList();
+    return "max %s (%s)".formatted(PromQl.by(labels), series);
+  }
+
   /** Adds up the increases of each target, by some labels. */
   String increasesBy(List<String> labels, String increases) {
     return targets.increasesBy(
