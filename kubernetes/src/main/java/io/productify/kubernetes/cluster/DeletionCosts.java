@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -45,21 +44,15 @@ record DeletionCosts(Api api) {
             costs.put(name, annotation(pod, COST));
           }
         });
-    List<String> candidates = new ArrayList<>(order.stream().filter(costs::containsKey).toList());
     List<String> leaving = new ArrayList<>();
-    while (leaving.size() < count) {
+    for (int i = 0; i < count; i++) {
       boolean allAlone = Set.copyOf(places.values()).size() == places.size();
-      Optional<String> next =
-          candidates.stream()
-              .filter(
-                  pod -> allAlone || Collections.frequency(places.values(), places.get(pod)) > 1)
-              .findFirst();
-      if (next.isEmpty()) {
-        break;
-      }
-      leaving.add(next.get());
-      candidates.remove(next.get());
-      places.remove(next.get());
+      order.stream()
+          .filter(pod -> costs.containsKey(pod) && !leaving.contains(pod))
+          .filter(pod -> allAlone || Collections.frequency(places.values(), places.get(pod)) > 1)
+          .findFirst()
+          .ifPresent(leaving::add);
+      leaving.forEach(places::remove);
     }
     costs.forEach((pod, before) -> {
       int rank = leaving.indexOf(pod);

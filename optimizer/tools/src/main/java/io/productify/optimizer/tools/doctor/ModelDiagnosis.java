@@ -21,22 +21,12 @@ record ModelDiagnosis(MetricsWindow window, Platform platform) {
       return List.of(Finding.fault("tokens", fault.get()));
     }
     String tokens = TextTable.decimal(level(Series.COMPUTED_TOKENS), 0);
-    return Stream.of(
-            Optional.of(Finding.ok("tokens", tokens + " are computed in a second")),
-            engines(),
-            stops())
-        .flatMap(Optional::stream)
-        .toList();
-  }
-
-  private Optional<Finding> engines() {
     long engines = Math.round(level(Series.ENGINES) / Math.max(1, level(Series.READY_REPLICAS)));
-    return Optional.of(
-            Finding.note(
-                "engines",
-                "a server has %1$d, so its concurrency_per_replica is %1$d times the requests that one engine may run"
-                    .formatted(engines)))
-        .filter(_ -> engines > 1);
+    String slots =
+        "; a server has %1$d engines, so its concurrency_per_replica is %1$d times that of one engine"
+            .formatted(engines);
+    String computed = tokens + " are computed in a second" + (engines > 1 ? slots : "");
+    return Stream.concat(Stream.of(Finding.ok("tokens", computed)), stops().stream()).toList();
   }
 
   /** No series shows how a server stops, so this names the time that a stop needs. */
