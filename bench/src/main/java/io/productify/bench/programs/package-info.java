@@ -1,4 +1,4 @@
-/** Measures the figures of docs/reference/performance.md on whole processes. */
+/** Measures the published performance figures on whole processes. */
 @NullMarked
 package io.productify.bench.programs;
 

@@ -127,8 +127,7 @@ final class Stand implements AutoCloseable {
 
   /**
    * The agent queries Prometheus through a proxy, which answers even if Prometheus does not:
-   * refused connections would stop its policies for longer than the fault
-   * (docs/how-to/write-a-policy.md).
+   * refused connections would stop its policies for longer than the fault.
    */
   private AutoscalerAgent startAgent(NomadApi nomad) {
     String metrics = "metrics_addr = \"127.0.0.1:" + pluginMetrics + '"';

@@ -26,7 +26,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * The service that the agent calls when it has started the plugin as a source. A query that fails
  * is an error in words that cost only this evaluation; those of the agent's own driver make it drop
- * the policies of all jobs (docs/contributing/decisions/0046).
+ * the policies of all jobs.
+ *
+ * <p>On {@code connection refused} or {@code EOF}, agent 0.5.0 restarts its policy sources, and the
+ * one for Nomad never delivers the policy of a job again. Its Prometheus driver returns these words
+ * at every restart of Prometheus.
  */
 public final class QueryService extends APMPluginServiceGrpc.APMPluginServiceImplBase {
 

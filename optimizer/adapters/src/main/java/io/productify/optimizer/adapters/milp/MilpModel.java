@@ -13,7 +13,22 @@ import java.util.function.ToDoubleFunction;
 
 /**
  * The planning problem as a mixed-integer linear program. Each group of variables and each
- * constraint has its own method. {@code advanced-planning.md} has the same list with symbols.
+ * constraint has its own method.
+ *
+ * <p>It minimises the {@link io.productify.optimizer.plan.engine.PlanPrice}. Here x is the count, C
+ * the capacity of a replica, c the equally likely demands of a step, q the queued work that is
+ * served, and b the backlog:
+ *
+ * <pre>
+ *   start     x[0] = the current count, within the limits
+ *   limits    min &lt;= x[t] &lt;= max
+ *   flow      x[t] = x[t-1] + arriving[t] + up[t] - down[t]
+ *   ramp      up[t] &lt;= maxUp;  down[t] &lt;= maxDown
+ *   coverage  C * x[t] - q[t] + soft + hard &gt;= c[t][k];  soft &lt;= softFraction * c[t][k]
+ *   queue     q[t] &lt;= C * x[t];  b[t] = b[t-1] + arrivals[t] - q[t]
+ *   budget    sum_t x[t] &lt;= the budget in replica-steps
+ *   terminal  x[T-1] &gt;= the count for the last expected demand, as far as the others allow
+ * </pre>
  *
  * <p>The model differs from the textbook form in four ways, without a change of its optimum:
  *

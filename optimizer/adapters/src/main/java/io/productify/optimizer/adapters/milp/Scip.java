@@ -9,7 +9,11 @@ import io.productify.optimizer.plan.engine.NoPlanException;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The solver SCIP, through OR-Tools. Each call creates its own solver, which uses one thread. */
+/**
+ * The solver SCIP, through OR-Tools. Each call creates its own solver, which uses one thread.
+ *
+ * <p>The model goes to the solver as one message, which leaves no native memory to free.
+ */
 final class Scip implements Solver {
 
   /** Loads the native library when it is first asked for, and only tries once. */

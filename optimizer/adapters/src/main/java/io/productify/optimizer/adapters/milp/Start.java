@@ -11,6 +11,9 @@ import java.util.Optional;
  * The starting plan of a search. It keeps every constraint, and is the answer if the search finds
  * no cheaper plan.
  *
+ * <p>It must be complete, because SCIP drops an incomplete start and may then end with a trivial
+ * plan.
+ *
  * @param plan the plan
  * @param queueServed queue work served in each step, demand units; all zero without a separate
  *     queue

@@ -33,6 +33,11 @@ import java.util.OptionalDouble;
 /**
  * All that one decision was made from, beside the state of its application, and its answer.
  *
+ * <p>The keys of a recording are the names of the fields in the core. A value may gain a number, a
+ * flag, a list or an optional. Any other change needs a conversion in {@link #read}, and each
+ * change raises {@code Lines.NEWEST_VERSION}. The {@link State} may change freely, because each
+ * segment also has the document that a restart would read.
+ *
  * @param synced whether the store had told the decisions of other instances
  */
 public record Frame(

@@ -17,7 +17,10 @@ final class QuantileCalibrator {
   private static final double LOWEST = 0.5;
   private static final double HIGHEST = 0.999;
 
-  /** Measured: docs/contributing/decisions/0019 has the results of other values. */
+  /**
+   * On public traces, 0.01 recovers too slowly after idle days, and 0.03 moves the band when
+   * nothing is wrong.
+   */
   private static final double GAIN = 0.02;
 
   private static final NormalDistribution NORMAL = new NormalDistribution(null, 0, 1);

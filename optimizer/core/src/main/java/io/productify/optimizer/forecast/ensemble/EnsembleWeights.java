@@ -6,13 +6,19 @@ import java.util.Arrays;
  * The weight of each member at each horizon. A weight is a negative power of the member's mean
  * absolute error in a {@link Replay}.
  *
+ * <pre>
+ *   weight(member, h) ~ votes(member) * error(member, h)^-POWER
+ * </pre>
+ *
+ * <p>Weights that are fitted, by stacking or by exponentiated gradient, follow the noise.
+ *
  * @param horizons replayed horizons, steps, ascending
  * @param weights {@code [horizon][member]}, each row adding up to 1, or zeros if no member could be
  *     judged
  */
 record EnsembleWeights(int[] horizons, double[][] weights) {
 
-  /** Measured: docs/contributing/decisions/0011 compares other powers and half-lives. */
+  /** Of the powers from 4 to 12, this has the best mean and worst case on nine public traces. */
   static final double POWER = 6;
 
   /** Errors below this share of the load's level count as equal. */

@@ -19,6 +19,18 @@ import java.util.stream.IntStream;
  * The fitted models of one load. The centre of their forecast is the weighted mean of all members,
  * and the errors of the replay give the scenarios around it.
  *
+ * <p>At a horizon h, with e the errors of the combined forecast, and rate the inverse of the scale:
+ *
+ * <pre>
+ *   middle     = sum over the members of weight(h) * forecast(h)
+ *   scenario k = rate(middle + mean of the k-th part of the sorted e(h))
+ *   mean       = average of the scenarios
+ *   upper      = max(mean, rate(middle + upper quantile of e(h)))
+ * </pre>
+ *
+ * <p>The forecast is the mean because that is unbiased, although the median has the lower MASE. The
+ * members run again on each window and keep no state, so late samples count.
+ *
  * @param history that the profile was fitted to
  * @param profile daily and weekly profile; may be unknown
  * @param scale of all models

@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /**
  * Updates the {@link LearnedReplica} from samples of requests, and runs the scale-up and scale-down
- * tests. {@code docs/contributing/learning.md} has the diagram.
+ * tests.
  *
  * <pre>
  * a sample shows                                     consequence

@@ -16,6 +16,10 @@ import java.time.Duration;
  * All that gives the capacity of a replica. {@link Proof} and {@link RelievedHarm} have the
  * transitions, and {@code replica-cases.txt} an example of each. Immutable.
  *
+ * <p>As in the congestion control BBR, the unloaded response time ({@link Baseline}) and the load
+ * that a replica bears ({@link ProvenRate}) are estimated apart. So a release or a slow dependency
+ * moves one number, and its end moves it back.
+ *
  * @param stated the rate of the policy, with the work of a request when it was set
  * @param lastServed the last healthy window
  * @param measured the work of a request by its resources; not saved

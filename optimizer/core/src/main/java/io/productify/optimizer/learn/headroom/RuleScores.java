@@ -12,6 +12,16 @@ import java.util.Arrays;
  * <p>Replicas that a rule orders serve after the startup delay; replicas that it removes stop at
  * once. So the replicas of a step are the fewest that the rule wanted from the startup delay before
  * it until now.
+ *
+ * <p>The rule with the lowest price is chosen. Here allowed is the share of the load that may be
+ * missed, which {@link HeadroomLearner} lowers as the error budget is spent:
+ *
+ * <pre>
+ *   price = spare + MISSED_PRICE / allowed * max(0, missed - allowed * load)
+ * </pre>
+ *
+ * <p>No rule is charged for load beyond the highest count, or one surprise would keep counts high
+ * for weeks.
  */
 final class RuleScores {
 

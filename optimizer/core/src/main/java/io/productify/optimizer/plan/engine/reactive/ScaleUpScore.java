@@ -8,6 +8,10 @@ import java.util.stream.Collectors;
 /**
  * Strength of the scale-up signal: the weighted sum of all triggers that fire.
  *
+ * <pre>
+ *   score = min(1, BASE + sum of weight * (value - threshold) / (ceiling - threshold))
+ * </pre>
+ *
  * @param value 0 if no trigger counts, else 0.30 to 1
  * @param fired triggers that fire and count
  * @param muted triggers that fire and do not count: in their own cooldown, or until their last
