@@ -72,7 +72,8 @@ class RealVllmTest {
   @Test
   void enginesAreCountedAndTheirHangIsAnIncident() {
     ChildProcess server =
-        serve("--data-parallel-size=2", "--api-server-count=1", "--data-parallel-address=127.0.0.1");
+        serve(
+            "--data-parallel-size=2", "--api-server-count=1", "--data-parallel-address=127.0.0.1");
     send(Duration.ofSeconds(1), "completions", "\"prompt\": %s, \"max_tokens\": 200", 100);
     Await.until("a measured capacity", () -> plan().path("reason").asText().contains("% busy"));
     ChildProcess doctor =

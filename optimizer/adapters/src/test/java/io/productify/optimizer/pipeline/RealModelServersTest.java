@@ -82,8 +82,26 @@ class RealModelServersTest {
       for (String engine : List.of("0", "1")) {
         vllm(series, "model_name=ranks,engine=%s,instance=k%d:800%1$s".formatted(engine, i), 0);
         String pod = "chat%s-6d4f8b7c9d-bbbb%d".formatted(engine.equals("0") ? "" : "-spot", i + 4);
-        vllm(series, "model_name=shared,engine=0,instance=%s,pod=%1$s".formatted(pod), 0);
+        Map.of(
+                "shared", "pod",
+                "relabelled", "kubernetes_pod_name",
+                "collected", "pod=collector-0,exported_pod",
+                "pushed", "pod=collector-0,k8s_pod_name")
+            .forEach((model, label) ->
+                vllm(
+                    series,
+                    "model_name=%s,engine=0,instance=%s,%s=%2$s".formatted(model, pod, label),
+                    0));
       }
+      String encoder = "model_name=embeddings,instance=e" + i;
+      series
+          .histogram(
+              "sglang:time_to_first_token_seconds{is_streaming=false,%s}".formatted(encoder),
+              8,
+              0.2)
+          .counter("sglang:realtime_tokens_total{mode=prefill_compute,%s}".formatted(encoder), 2500)
+          .gauge("sglang:num_queue_reqs{%s}".formatted(encoder), 0)
+          .gauge("sglang:num_running_reqs{%s}".formatted(encoder), 0);
       vllm(series, "model_name=uneven,engine=0,instance=u" + i, 0);
       series.gauge("vllm:num_requests_running{model_name=uneven,engine=1,instance=u" + i + "}", 3);
       vllm(series, "model_name=drafted,engine=0,instance=d" + i, 0);
@@ -213,7 +231,7 @@ class RealModelServersTest {
         new Identity(
             "chat",
             "",
-            load.equals("vllm:shared") ? "deployment" : "",
+            load.matches("vllm:(shared|relabelled|collected|pushed)") ? "deployment" : "",
             Optional.of(NamedLoad.parse(load, "")),
             List.of()),
         "");
@@ -223,6 +241,9 @@ class RealModelServersTest {
   @CsvSource({
     "vllm:chat, 2.5",
     "vllm:shared, 2.5",
+    "vllm:relabelled, 2.5",
+    "vllm:collected, 2.5",
+    "vllm:pushed, 2.5",
     "vllm:drafted, 2.5",
     "vllm:adapters, 2.5",
     "vllm:restarted, 2.5",
@@ -304,6 +325,11 @@ class RealModelServersTest {
 
     assertThat(decision.reason()).contains("20000 tokens/s", "known to run 80 requests");
     assertThat(decision.desired()[0]).isEqualTo(5);
+  }
+
+  @Test
+  void embeddingsWithoutStreamsOrASeriesOfGeneratedTokensHaveACapacity() {
+    assertThat(plan("sglang:embeddings", Map.of()).reason()).contains("10000 tokens/s", "% busy");
   }
 
   @Test

@@ -128,7 +128,7 @@ public enum Series {
   /** The first tokens per second, from the same scrapes as the other tokens. */
   FIRST_TOKENS,
 
-  /** The seconds that responses take for each of their tokens, however many a step gives them. */
+  /** The seconds that responses take for each token; without a second one, for the first. */
   TOKEN_TIME,
 
   /** The requests that wait for a slot, in all replicas. */

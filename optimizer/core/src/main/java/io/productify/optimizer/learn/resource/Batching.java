@@ -61,10 +61,8 @@ public record Batching(
     return new Batching(times, late, next, slots, ranks, untilEpochSecond);
   }
 
-  /** Compares the servers with the replicas of the caller, which are 0 while some start. */
-  public Batching in(ModelWindow window, int replicas) {
-    return new Batching(
-        times, late, target, slots, ranks.after(window, replicas), untilEpochSecond);
+  public Batching with(Ranks next) {
+    return new Batching(times, late, target, slots, next, untilEpochSecond);
   }
 
   private static double kept(double requests) {

@@ -82,7 +82,8 @@ public final class ModelWindow {
     this.generates =
         sum(column(window, Series.GENERATED_TOKENS)) >= LEAST_GENERATED * sum(firstTokens);
     this.generated = generates ? column(window, Series.GENERATED_TOKENS) : firstTokens;
-    this.tokenTime = generates ? column(window, Series.TOKEN_TIME) : firstTokenTime;
+    this.tokenTime =
+        generates || sum(firstTokenTime) == 0 ? column(window, Series.TOKEN_TIME) : firstTokenTime;
     this.cache = generates ? column(window, Series.USED_CACHE) : grid.missing();
     this.mostRunning =
         generates
@@ -228,9 +229,13 @@ public final class ModelWindow {
     return mostRunning[i];
   }
 
-  /** Tells whether requests wait at the mean replica, and the mean first token is not on time. */
+  /**
+   * Tells whether requests wait at the mean replica, and the mean first token is not on time. If
+   * none is timed, Little's law gives the wait.
+   */
   boolean hasBacklog(int i) {
-    return waiting[i] >= replicas[i] && firstTokens[i] > 0 && !(firstTokenTime[i] <= limitSeconds);
+    double wait = Double.isNaN(firstTokenTime[i]) ? waiting[i] / firstTokens[i] : firstTokenTime[i];
+    return waiting[i] >= replicas[i] && firstTokens[i] > 0 && wait > limitSeconds;
   }
 
   /** Returns the open requests of the servers that hang. */

@@ -4,39 +4,44 @@ import io.productify.optimizer.learn.Checkpoint;
 
 /**
  * The model servers in one replica of the caller: ranks with ports of their own, or the pods of a
- * group. Servers report before a replica is ready and after it is removed, so only steady numbers
- * are compared. Immutable.
+ * group. Too many ranks would cause an overload, so they rise only while no other server can
+ * report. Immutable.
  *
- * @param replicas those of the caller; 0 while some start, and below 0 before the first plan
- * @param sinceEpochSecond when that number last changed
+ * @param replicas the ready ones of the caller; below 0 before the first plan
+ * @param steadyEpochSecond from when the servers are those of these replicas
  * @param uneven the steady number of servers if the replicas cannot share it evenly; else 0
  */
-public record Ranks(long count, long replicas, long sinceEpochSecond, long uneven) {
+public record Ranks(long count, long replicas, long steadyEpochSecond, long uneven) {
 
   static final Ranks UNKNOWN = new Ranks(1, -1, 0, 0);
 
-  private static final int STEADY_SECONDS = 300;
+  /** No capacity is measured sooner, so no plan takes a rank for a replica. */
+  private static final int STEADY_SECONDS = TokenTimes.PAIR_SECONDS;
 
-  Ranks after(ModelWindow window, int running) {
+  /** A server that was removed may finish its streams for so long. */
+  private static final int DRAINING_SECONDS = 3600;
+
+  /** Replicas that are not ready may report already, and so may the old ones of a rollout. */
+  public Ranks after(ModelWindow window, int ready, int pending, boolean rollingOut) {
     long now = window.grid().endEpochSecond();
-    long since = running == replicas || replicas < 0 ? sinceEpochSecond : now;
-    double servers = window.steadyReplicas(STEADY_SECONDS);
-    boolean steady = running > 0 && now - since >= STEADY_SECONDS && servers >= running;
-    if (steady && servers % running == 0) {
-      return new Ranks(Math.round(servers / running), running, since, 0);
-    }
-    // Too few ranks only cost replicas, and too many cause an overload, so they fall at once.
-    double most =
-        running > 0 ? Math.max(1, Math.floor(window.steadyReplicas(1) / running)) : Double.NaN;
+    int wait = rollingOut || ready < replicas ? DRAINING_SECONDS : STEADY_SECONDS;
+    boolean changed = rollingOut || (replicas >= 0 && ready != replicas);
+    long from = changed ? Math.max(steadyEpochSecond, now + wait) : steadyEpochSecond;
+    long servers = now >= from && ready > 0 ? (long) window.steadyReplicas(STEADY_SECONDS) : 0;
+    long present = (long) window.steadyReplicas(1);
+    long least = Math.max(count, servers / Math.max(1, ready + pending));
     return new Ranks(
-        most < count ? Math.round(most) : count, running, since, steady ? Math.round(servers) : 0);
+        ready > 0 && present > 0 ? Math.clamp(present / ready, 1, least) : least,
+        ready,
+        from,
+        pending == 0 && servers > ready && servers % ready != 0 ? servers : 0);
   }
 
   Ranks exchange(Checkpoint state) {
     return new Ranks(
         state.whole("ranks", count),
         state.whole("replicas", replicas),
-        state.whole("replicas_since", sinceEpochSecond),
+        state.whole("steady_from", steadyEpochSecond),
         0);
   }
 }

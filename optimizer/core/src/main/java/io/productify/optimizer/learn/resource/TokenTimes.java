@@ -74,7 +74,7 @@ public record TokenTimes(
 
   TokenTimes exchange(Checkpoint state) {
     double[] sums = {requests, load, speed, spread, idleSpeed};
-    state.all("pairs_of_token_times", sums);
+    state.all("pairs_of_seconds_per_token", sums);
     return new TokenTimes(sums[0], sums[1], sums[2], sums[3], sums[4]);
   }
 }

@@ -80,13 +80,14 @@ public record Naming(
         .filter(TARGET_LABELS::contains)
         .map(label -> EXPORTED + label)
         .map(label ->
-            new Naming(
-                labels,
-                pattern,
-                scopeLabels,
-                Optional.of(label),
-                serviceIsName,
-                List.of(new LabelMatcher(label, "!=", ""))));
+            new Naming(labels, pattern, scopeLabels, Optional.of(label), serviceIsName, further)
+                .having(label));
+  }
+
+  /** Returns the naming of series that have a label. */
+  public Naming having(String label) {
+    List<LabelMatcher> present = List.of(new LabelMatcher(label, "!=", ""));
+    return new Naming(labels, pattern, scopeLabels, namespaceLabel, serviceIsName, present);
   }
 
   /** Returns the naming by which a namespace selects too; empty if this one does, or has none. */

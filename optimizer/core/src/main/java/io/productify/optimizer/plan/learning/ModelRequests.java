@@ -9,6 +9,7 @@ import io.productify.optimizer.learn.resource.Batching;
 import io.productify.optimizer.learn.resource.MeanReplica;
 import io.productify.optimizer.learn.resource.ModelCapacity;
 import io.productify.optimizer.learn.resource.ModelWindow;
+import io.productify.optimizer.learn.resource.Ranks;
 import io.productify.optimizer.load.LatencyObjective;
 import io.productify.optimizer.load.MetricsSource.MetricsReading;
 import io.productify.optimizer.load.MetricsUnavailableException;
@@ -136,12 +137,11 @@ record ModelRequests(PlanningContext asked, Learned learned) implements LoadKind
                     .map(SlowShare::most)
                     .or(() -> Optional.of(0.0).filter(_ -> seen.counted() == 0))
                     .map(late -> Counted.of(seen, late, servers)));
-    Batching measured =
-        learned
-            .demands()
-            .batching()
-            .after(servers)
-            .in(servers, read.fleet.pending() > 0 ? 0 : read.fleet.running());
+    Batching before = learned.demands().batching();
+    boolean rollingOut = asked.request().reported().rollingOut();
+    Ranks ranks =
+        before.ranks().after(servers, read.fleet.running(), read.fleet.pending(), rollingOut);
+    Batching measured = before.after(servers).with(ranks);
     Optional<MeanReplica> replica = MeanReplica.of(measured.times(), servers);
     Batching batching =
         counted

@@ -248,18 +248,44 @@ class ModelCapacityTest {
     assertThat(Batching.UNKNOWN.after(window()).slots().most()).isEqualTo(64);
   }
 
-  /** The caller has had the same replicas for some seconds, and eight before. */
-  @ParameterizedTest
-  @CsvSource({"4, 300, 1", "2, 300, 2", "1, 300, 4", "2, 285, 1", "3, 300, 1", "0, 300, 1"})
-  void aReplicaHasTheCapacityOfItsRanksButNotOfServersThatDrain(
-      int replicas, int seconds, int ranks) {
+  /** Four servers report, and the caller's count has changed some seconds ago. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "each is a replica, 4, 4, 0, false, 120, 1",
+    "the first plan finds ranks, -1, 1, 0, false, 0, 4",
+    "and so does one after a start, 1, 2, 0, false, 120, 2",
+    "but not at once, 1, 2, 0, false, 105, 1",
+    "a replica that starts may report already, 1, 1, 1, false, 120, 2",
+    "servers drain after a scale-down, 4, 2, 0, false, 1800, 1",
+    "but not for ever, 4, 2, 0, false, 3600, 2",
+    "a rollout has old and new servers, 2, 2, 0, true, 1800, 1",
+    "no replica is ready, 0, 0, 2, false, 300, 1"
+  })
+  void aReplicaHasTheCapacityOfItsRanksButNotOfOtherServers(
+      String claim,
+      int before,
+      int ready,
+      int pending,
+      boolean rollingOut,
+      int seconds,
+      int count) {
     run(ModelCapacityTest::wave, DEMAND);
     Batching known = learned(any -> 0);
-    Batching changed = known.in(window(), 8).in(window(), replicas);
+    Ranks changed = new Ranks(1, before, 0, 0).after(window(), ready, pending, rollingOut);
     grid = TimeGrid.endingAt(NOW.plusSeconds(seconds), 15, POINTS);
 
-    assertThat(capacity(changed.in(window(), replicas)).tokensPerSecond())
-        .isCloseTo(ranks * capacity(known).tokensPerSecond(), withinPercentage(0.1));
+    Ranks ranks = changed.after(window(), ready, pending, false);
+
+    assertThat(capacity(known.with(ranks)).tokensPerSecond())
+        .as(claim)
+        .isCloseTo(count * capacity(known).tokensPerSecond(), withinPercentage(0.1));
+  }
+
+  @Test
+  void ranksFallAtOnceAlsoWhileReplicasStart() {
+    run(ModelCapacityTest::wave, DEMAND);
+
+    assertThat(new Ranks(4, 1, 0, 0).after(window(), 2, 5, true).count()).isEqualTo(2);
   }
 
   @Test

@@ -76,6 +76,9 @@ public record ConventionSearch(SourceQueries load, List<SourceSeries> candidates
           0, variants(load, each -> each.queue().flatMap(_ -> each.naming().inItsNamespace())));
       candidates.addAll(variants(load, each -> each.naming().withExportedNamespace()));
     }
+    for (String pod : List.of("exported_pod", "k8s_pod_name")) {
+      candidates.addAll(variants(load, each -> each.model().map(_ -> each.naming().having(pod))));
+    }
     List<String> selected = identity.matchers().stream().map(LabelMatcher::label).toList();
     candidates.sort(
         Comparator.comparing(each -> Collections.disjoint(selected, each.statusLabels())));

@@ -28,8 +28,14 @@ public record ModelQueries(SourceQueries load) {
 
   /** Returns the computed tokens per second, which are the load. */
   public String tokens(int span) {
-    return sum(each ->
-        rate(each, model(each).prompt(), span) + " + " + rate(each, model(each).generated(), span));
+    return sum(each -> rate(each, model(each).prompt(), span) + " + " + generated(each, span));
+  }
+
+  /** A server that generates nothing may lack that series. */
+  private String generated(SourceSeries each, int span) {
+    return "(%s or 0 * %s)"
+        .formatted(
+            rate(each, model(each).generated(), span), rate(each, model(each).prompt(), span));
   }
 
   /**
@@ -60,7 +66,11 @@ public record ModelQueries(SourceQueries load) {
                 gauge ->
                     ofServers(
                         each, "avg_over_time(%s[%ds])".formatted(selector(each, gauge), span))),
-            rate(each, new Selector(firstTokens(each, "_sum").metric(), List.of()), span));
+            rate(each, allFirstTokenSeconds(each), span));
+  }
+
+  private static Selector allFirstTokenSeconds(SourceSeries each) {
+    return new Selector(firstTokens(each, "_sum").metric(), List.of());
   }
 
   private Optional<String> ofColdCaches(int span) {
@@ -140,12 +150,15 @@ public record ModelQueries(SourceQueries load) {
     queries.put(Series.FIRST_TOKENS, load.requestRate(span));
     queries.put(
         Series.TOKEN_TIME,
-        rate(model -> model.tokenTime().part("_sum"), span)
-            + " / "
-            + rate(ModelSeries::generated, span));
+        "(%s / (%s > 0) > 0 or %s / %s)"
+            .formatted(
+                rate(model -> model.tokenTime().part("_sum"), span),
+                rate(ModelSeries::generated, span),
+                sum(each -> rate(each, allFirstTokenSeconds(each), span)),
+                firstTokenRate(span)));
     queries.put(
         Series.READY_REPLICAS,
-        grouping.aggregate("count", load.first(each -> rate(each, model(each).generated(), span))));
+        grouping.aggregate("count", load.first(each -> rate(each, model(each).prompt(), span))));
     queries.put(Series.WAITING_REQUESTS, sum(each -> waitingForASlot(each, 0)));
     queries.put(
         Series.QUEUE_GROWTH,
@@ -192,7 +205,7 @@ public record ModelQueries(SourceQueries load) {
             earlier(each, model.running(), span),
             earlier(each, model.waiting(), span),
             rate(each, model.prompt(), span),
-            rate(each, model.generated(), span));
+            generated(each, span));
   }
 
   /** The counter may name no model, so it belongs to that of its server. */

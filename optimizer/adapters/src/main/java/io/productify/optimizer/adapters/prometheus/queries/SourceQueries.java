@@ -107,11 +107,15 @@ public final class SourceQueries implements LoadQueries {
         settings.matchersOf(target.identity(), label, naming.namespaceLabel());
     matchers.set(0, PromQl.matching(label, naming.valueOf(matchers.get(0).value())));
     matchers.addAll(naming.further());
-    String exported =
-        naming.namespaceLabel().filter(each -> each.startsWith(Naming.EXPORTED)).isPresent()
-            ? Naming.EXPORTED
-            : "";
-    ownPods(target).ifPresent(pods -> matchers.add(PromQl.matching(exported + "pod", pods + "|")));
+    // Behind a collector, which a further condition selects, the label pod is the collector's.
+    List<String> podLabels =
+        List.of(
+            naming.further().isEmpty() ? "pod" : "exported_pod",
+            "k8s_pod_name",
+            "kubernetes_pod_name");
+    ownPods(target)
+        .ifPresent(
+            pods -> podLabels.forEach(pod -> matchers.add(PromQl.matching(pod, pods + "|"))));
     return matchers;
   }
 
@@ -121,7 +125,7 @@ public final class SourceQueries implements LoadQueries {
     return new PodNames(identity.job(), target.name())
         .ofReplicas(PromQl::literal)
         .filter(_ -> source.model().isPresent())
-        .filter(_ -> identity.matchers().stream().noneMatch(each -> each.label().endsWith("pod")));
+        .filter(_ -> identity.matchers().stream().noneMatch(each -> each.label().contains("pod")));
   }
 
   /** A load that is changing its convention has none, and nor has one of some pods. */
