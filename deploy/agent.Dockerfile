@@ -3,7 +3,7 @@
 #
 # The plugin includes its own Java runtime, which needs glibc. The official agent image is Alpine
 # (musl), so only the agent is copied from it: one statically linked program. See
-# docs/contributing/decisions/0015.
+# docs/contributing/decisions.md.
 #
 # Works with a read-only root file system and as any user. deploy/check-images tests this.
 

@@ -23,7 +23,7 @@ nomad {
 
   # The agent reads the policies inside jobs from the namespace `default` only. For all namespaces
   # add: namespace = "*"
-  # With ACLs or TLS, follow docs/how-to/secure-nomad.md.
+  # With ACLs or TLS, follow docs/nomad.md.
 }
 
 # Runs the queries of the checks. A check refers to this name with `source`. Do not use the agent's

@@ -13,7 +13,7 @@ body:
       label: The recording
       description: >-
         Run `optimizer record APP --url URL --anonymous`, or download the file in the console, and drop it here.
-        It holds no credentials; docs/how-to/report-a-fault.md lists its content.
+        It holds no credentials; docs/operate.md lists its content.
   - type: checkboxes
     id: test
     attributes:

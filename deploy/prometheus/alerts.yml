@@ -1,4 +1,4 @@
-# Alert rules. docs/how-to/runbook.md explains each alert. To check the rules and run their tests:
+# Alert rules. docs/runbook.md explains each alert. To check the rules and run their tests:
 #   promtool check rules deploy/prometheus/alerts.yml
 #   promtool test rules deploy/prometheus/alerts_test.yml
 #
@@ -18,7 +18,7 @@ groups:
           severity: page
         annotations:
           summary: 'the optimizer {{ or $labels.instance $labels.job }} cannot be scraped; if it is down, replica counts are kept, not planned'
-          runbook: docs/how-to/runbook.md#productifyoptimizerdown
+          runbook: docs/runbook.md#productifyoptimizerdown
 
       # Ends after six hours, because a workload may have gone unreported. It looks back, because an
       # optimizer that restarts forgets the application, and is quiet while no optimizer is up.
@@ -36,7 +36,7 @@ groups:
           severity: page
         annotations:
           summary: 'nobody asks for plans for {{ $labels.app }} any more: it is not scaled'
-          runbook: docs/how-to/runbook.md#productifynotevaluated
+          runbook: docs/runbook.md#productifynotevaluated
 
       - alert: ProductifyScaleUpRefused
         expr: |
@@ -48,7 +48,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $labels.app }} needs {{ $value }} more replicas, and the orchestrator does not start them'
-          runbook: docs/how-to/runbook.md#productifyscaleuprefused
+          runbook: docs/runbook.md#productifyscaleuprefused
 
       # The window is shorter than the wait, or the first minute of a new job would page.
       - alert: ProductifyPolicyRefused
@@ -59,7 +59,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $labels.policy }} gets no plan: {{ $labels.reason }}'
-          runbook: docs/how-to/runbook.md#productifypolicyrefused
+          runbook: docs/runbook.md#productifypolicyrefused
 
       # It looks back, so that a plan between two failures does not end it.
       - alert: ProductifyMetricsUnavailable
@@ -70,7 +70,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $labels.policy }} gets no plan, because Prometheus does not respond or a required series is empty'
-          runbook: docs/how-to/runbook.md#productifymetricsunavailable
+          runbook: docs/runbook.md#productifymetricsunavailable
 
       # One round of more replicas ends sooner. A share of the time counts, because each round has a pause.
       # The first minutes of a new series are no share of five.
@@ -83,7 +83,7 @@ groups:
           severity: page
         annotations:
           summary: 'the replicas of {{ $labels.app }} look full: clients may wait or give up, which its own counters do not show'
-          runbook: docs/how-to/runbook.md#productifyreplicaslookfull
+          runbook: docs/runbook.md#productifyreplicaslookfull
 
       - alert: ProductifyRetryStorm
         expr: max by (group, app) (avg_over_time(pfy_optimizer_retry_storm[3m])) > 0.6
@@ -92,7 +92,7 @@ groups:
           severity: page
         annotations:
           summary: 'retries seem to keep {{ $labels.app }} overloaded on its most replicas: scaling cannot end this, so shed load or pause the retries'
-          runbook: docs/how-to/runbook.md#productifyretrystorm
+          runbook: docs/runbook.md#productifyretrystorm
 
       - alert: ProductifyStoreDown
         expr: max by (instance) (pfy_decisions_store_up) == 0
@@ -101,7 +101,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.instance }} cannot write to its database: decisions and learned state are not saved'
-          runbook: docs/how-to/runbook.md#productifystoredown
+          runbook: docs/runbook.md#productifystoredown
 
       - alert: ProductifyStoreTooSmall
         expr: sum(increase(pfy_decisions_evicted_total{kind="oldest"}[6h])) > 0
@@ -109,7 +109,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'the decision log is at its size limit, and deletes changes before their retention ends'
-          runbook: docs/how-to/runbook.md#productifystoretoosmall
+          runbook: docs/runbook.md#productifystoretoosmall
 
       - alert: ProductifyPolicyFileRefused
         expr: max(pfy_policy_file_refused) > 0
@@ -118,7 +118,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'the policy file is empty, cut off or invalid, so its previous version stays in use'
-          runbook: docs/how-to/runbook.md#productifypolicyfilerefused
+          runbook: docs/runbook.md#productifypolicyfilerefused
 
       - alert: ProductifyLoadInDoubt
         expr: sum(rate(pfy_safety_corrections_total{kind="doubt"}[5m])) > 0
@@ -127,7 +127,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'replica counts do not fall, because Prometheus returns partial data, a gauge is negative, or the decision log is down'
-          runbook: docs/how-to/runbook.md#productifyloadindoubt
+          runbook: docs/runbook.md#productifyloadindoubt
 
       - alert: ProductifyFallbacks
         expr: |
@@ -138,7 +138,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $value | humanizePercentage }} of the responses are fallbacks, not plans'
-          runbook: docs/how-to/runbook.md#productifyfallbacks
+          runbook: docs/runbook.md#productifyfallbacks
 
       - alert: ProductifyOverloaded
         expr: sum(rate(pfy_optimizer_requests_total{outcome="overloaded"}[3m])) > 0
@@ -147,7 +147,7 @@ groups:
           severity: page
         annotations:
           summary: 'planning requests are refused, because too many are in progress'
-          runbook: docs/how-to/runbook.md#productifyoverloaded
+          runbook: docs/runbook.md#productifyoverloaded
 
       - alert: ProductifyQueueDepth
         expr: pfy_optimizer_queue_depth > 50
@@ -156,7 +156,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value }} planning requests wait for a thread on {{ $labels.instance }}'
-          runbook: docs/how-to/runbook.md#productifyqueuedepth
+          runbook: docs/runbook.md#productifyqueuedepth
 
       - alert: ProductifyPlanAtMax
         expr: |
@@ -167,7 +167,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'max limits {{ $value | humanizePercentage }} of the plans for {{ $labels.app }}'
-          runbook: docs/how-to/runbook.md#productifyplanatmax
+          runbook: docs/runbook.md#productifyplanatmax
 
       - alert: ProductifyDecisionsDropped
         expr: increase(pfy_decisions_dropped_total[10m]) > 0
@@ -175,7 +175,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'decisions are lost, because their database is down or too slow'
-          runbook: docs/how-to/runbook.md#productifydecisionsdropped
+          runbook: docs/runbook.md#productifydecisionsdropped
 
   # Burn rate: the share of the load that was not served, divided by the share that the promise allows.
   # The second, short window ends an alert soon after its cause.
@@ -200,7 +200,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $value | humanizePercentage }} of the load of {{ $labels.app }} was not served in the last hour: its error budget burns 14.4 times too fast'
-          runbook: docs/how-to/runbook.md#productifyerrorbudgetfastburn
+          runbook: docs/runbook.md#productifyerrorbudgetfastburn
 
       - alert: ProductifyErrorBudgetSlowBurn
         expr: |
@@ -220,7 +220,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value | humanizePercentage }} of the load of {{ $labels.app }} was not served in the last 6 hours: its error budget burns 6 times too fast'
-          runbook: docs/how-to/runbook.md#productifyerrorbudgetslowburn
+          runbook: docs/runbook.md#productifyerrorbudgetslowburn
 
       - alert: ProductifyScaleDownTestLostRequests
         expr: |
@@ -231,7 +231,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $value | humanizePercentage }} of the requests of {{ $labels.app }} in the last hour were lost after a scale-down test: its stated limit is too high'
-          runbook: docs/how-to/runbook.md#productifyscaledowntestlostrequests
+          runbook: docs/runbook.md#productifyscaledowntestlostrequests
 
       - alert: ProductifyReplicaCapacityLost
         expr: min by (group, app) (pfy_optimizer_capacity_kept_ratio) < 0.8
@@ -240,7 +240,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'a replica of {{ $labels.app }} serves only {{ $value | humanizePercentage }} of what it did, so more replicas run: look at its last release'
-          runbook: docs/how-to/runbook.md#productifyreplicacapacitylost
+          runbook: docs/runbook.md#productifyreplicacapacitylost
 
   - name: productify-plugin
     rules:
@@ -254,7 +254,7 @@ groups:
           severity: page
         annotations:
           summary: '{{ $value | humanizePercentage }} of the evaluations on {{ $labels.instance }} have no plan'
-          runbook: docs/how-to/runbook.md#productifypluginfallbacks
+          runbook: docs/runbook.md#productifypluginfallbacks
 
   - name: productify-hosts
     rules:
@@ -265,7 +265,7 @@ groups:
           severity: page
         annotations:
           summary: 'for 15 minutes, applications have wanted replicas that do not fit on node pool {{ $labels.pool }}'
-          runbook: docs/how-to/runbook.md#productifyhostcapacitywanted
+          runbook: docs/runbook.md#productifyhostcapacitywanted
 
   - name: productify-swarm
     rules:
@@ -276,7 +276,7 @@ groups:
           severity: page
         annotations:
           summary: 'swarmctl on {{ $labels.instance }} is down or cannot read Docker: no service is scaled'
-          runbook: docs/how-to/runbook.md#productifyswarmctldown
+          runbook: docs/runbook.md#productifyswarmctldown
 
       - alert: ProductifySwarmServiceHeld
         expr: max by (service) (swarmctl_held == 1 and swarmctl_wanted_replicas > 0)
@@ -285,7 +285,7 @@ groups:
           severity: ticket
         annotations:
           summary: '{{ $labels.service }} has had no decision for 30 minutes'
-          runbook: docs/how-to/runbook.md#productifyswarmserviceheld
+          runbook: docs/runbook.md#productifyswarmserviceheld
 
       - alert: ProductifySwarmMoveStuck
         expr: max(swarmctl_moves) > 0
@@ -294,7 +294,7 @@ groups:
           severity: ticket
         annotations:
           summary: 'a drain or rebalance has kept counts raised for 30 minutes'
-          runbook: docs/how-to/runbook.md#productifyswarmmovestuck
+          runbook: docs/runbook.md#productifyswarmmovestuck
 
   - name: productify-kubernetes
     rules:
@@ -306,7 +306,7 @@ groups:
           severity: page
         annotations:
           summary: 'no controller responds: no workload is scaled'
-          runbook: docs/how-to/runbook.md#productifycontrollerdown
+          runbook: docs/runbook.md#productifycontrollerdown
 
       - alert: ProductifyResourcesNotReady
         expr: max(pfy_controller_resources{ready="false"}) > 0
@@ -315,4 +315,4 @@ groups:
           severity: ticket
         annotations:
           summary: 'for 30 minutes some resources have not been ready, now {{ $value }}: their counts stay'
-          runbook: docs/how-to/runbook.md#productifyresourcesnotready
+          runbook: docs/runbook.md#productifyresourcesnotready

@@ -22,7 +22,7 @@ tests:
           - exp_labels: {severity: page, job: optimizer, instance: 'gone:8080'}
             exp_annotations:
               summary: 'the optimizer gone:8080 cannot be scraped; if it is down, replica counts are kept, not planned'
-              runbook: docs/how-to/runbook.md#productifyoptimizerdown
+              runbook: docs/runbook.md#productifyoptimizerdown
 
   - name: an application whose request is overdue alerts, also after a restart, and for six hours
     interval: 1m
@@ -49,14 +49,14 @@ tests:
           - exp_labels: {severity: page, group: web, app: dropped}
             exp_annotations:
               summary: 'nobody asks for plans for dropped any more: it is not scaled'
-              runbook: docs/how-to/runbook.md#productifynotevaluated
+              runbook: docs/runbook.md#productifynotevaluated
       - eval_time: 1h
         alertname: ProductifyNotEvaluated
         exp_alerts:
           - exp_labels: {severity: page, group: web, app: dropped}
             exp_annotations:
               summary: 'nobody asks for plans for dropped any more: it is not scaled'
-              runbook: docs/how-to/runbook.md#productifynotevaluated
+              runbook: docs/runbook.md#productifynotevaluated
       - eval_time: 6h3m
         alertname: ProductifyNotEvaluated
         exp_alerts: []
@@ -84,7 +84,7 @@ tests:
           - exp_labels: {severity: page, app: back}
             exp_annotations:
               summary: 'nobody asks for plans for back any more: it is not scaled'
-              runbook: docs/how-to/runbook.md#productifynotevaluated
+              runbook: docs/runbook.md#productifynotevaluated
 
   - name: a refused policy alerts with its job and its mistake, for as long as it is asked for
     interval: 1m
@@ -98,7 +98,7 @@ tests:
           - exp_labels: {severity: page, app: shop, policy: prod/shop/web, reason: a typo}
             exp_annotations:
               summary: 'prod/shop/web gets no plan: a typo'
-              runbook: docs/how-to/runbook.md#productifypolicyrefused
+              runbook: docs/runbook.md#productifypolicyrefused
       - eval_time: 8m
         alertname: ProductifyPolicyRefused
         exp_alerts: []
@@ -123,7 +123,7 @@ tests:
           - exp_labels: {severity: page, app: shop, policy: prod/shop/web}
             exp_annotations:
               summary: 'prod/shop/web gets no plan, because Prometheus does not respond or a required series is empty'
-              runbook: docs/how-to/runbook.md#productifymetricsunavailable
+              runbook: docs/runbook.md#productifymetricsunavailable
 
   - name: partial data alerts after 15 minutes
     interval: 1m
@@ -142,7 +142,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations:
               summary: 'replica counts do not fall, because Prometheus returns partial data, a gauge is negative, or the decision log is down'
-              runbook: docs/how-to/runbook.md#productifyloadindoubt
+              runbook: docs/runbook.md#productifyloadindoubt
 
   - name: 10 % fallbacks do not alert
     interval: 1m
@@ -173,7 +173,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: '12.5% of the responses are fallbacks, not plans'
-              runbook: docs/how-to/runbook.md#productifyfallbacks
+              runbook: docs/runbook.md#productifyfallbacks
 
   - name: refused requests alert after five minutes, a short burst does not
     interval: 1m
@@ -190,7 +190,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: 'planning requests are refused, because too many are in progress'
-              runbook: docs/how-to/runbook.md#productifyoverloaded
+              runbook: docs/runbook.md#productifyoverloaded
 
   - name: 51 waiting requests alert, 50 do not
     interval: 1m
@@ -206,7 +206,7 @@ tests:
           - exp_labels: {severity: ticket, instance: 'full:8080'}
             exp_annotations:
               summary: '51 planning requests wait for a thread on full:8080'
-              runbook: docs/how-to/runbook.md#productifyqueuedepth
+              runbook: docs/runbook.md#productifyqueuedepth
 
   # The load has no series for two minutes, the first plans are refused, the first count is too low
   # for two minutes and loses three requests, and the first forecasts are poor.
@@ -258,7 +258,7 @@ tests:
           - exp_labels: {severity: ticket, instance: 'a:8080'}
             exp_annotations:
               summary: 'decisions are lost, because their database is down or too slow'
-              runbook: docs/how-to/runbook.md#productifydecisionsdropped
+              runbook: docs/runbook.md#productifydecisionsdropped
 
   - name: plans limited by max alert above 50 %, other limits do not
     interval: 1m
@@ -291,7 +291,7 @@ tests:
           - exp_labels: {severity: ticket, app: shop, group: web}
             exp_annotations:
               summary: 'max limits 75% of the plans for shop'
-              runbook: docs/how-to/runbook.md#productifyplanatmax
+              runbook: docs/runbook.md#productifyplanatmax
 
   - name: the alert ends when an application is no longer planned
     interval: 1m
@@ -307,7 +307,7 @@ tests:
           - exp_labels: {severity: ticket, app: gone, group: web}
             exp_annotations:
               summary: 'max limits 100% of the plans for gone'
-              runbook: docs/how-to/runbook.md#productifyplanatmax
+              runbook: docs/runbook.md#productifyplanatmax
       - eval_time: 50m
         alertname: ProductifyPlanAtMax
         exp_alerts: []
@@ -341,7 +341,7 @@ tests:
           - exp_labels: {severity: page, app: shop, group: web}
             exp_annotations:
               summary: '1.5% of the load of shop was not served in the last hour: its error budget burns 14.4 times too fast'
-              runbook: docs/how-to/runbook.md#productifyerrorbudgetfastburn
+              runbook: docs/runbook.md#productifyerrorbudgetfastburn
 
   - name: the fast alert ends five minutes after its cause
     interval: 1m
@@ -359,7 +359,7 @@ tests:
           - exp_labels: {severity: page, app: shop, group: web}
             exp_annotations:
               summary: '10% of the load of shop was not served in the last hour: its error budget burns 14.4 times too fast'
-              runbook: docs/how-to/runbook.md#productifyerrorbudgetfastburn
+              runbook: docs/runbook.md#productifyerrorbudgetfastburn
       - eval_time: 27m
         alertname: ProductifyErrorBudgetFastBurn
         exp_alerts: []
@@ -387,7 +387,7 @@ tests:
           - exp_labels: {severity: ticket, app: shop, group: web}
             exp_annotations:
               summary: '0.7% of the load of shop was not served in the last 6 hours: its error budget burns 6 times too fast'
-              runbook: docs/how-to/runbook.md#productifyerrorbudgetslowburn
+              runbook: docs/runbook.md#productifyerrorbudgetslowburn
       - eval_time: 40m
         alertname: ProductifyErrorBudgetFastBurn
         exp_alerts: []
@@ -418,7 +418,7 @@ tests:
           - exp_labels: {severity: ticket, app: shop, group: web}
             exp_annotations:
               summary: '1% of the requests of shop in the last hour were lost after a scale-down test: its stated limit is too high'
-              runbook: docs/how-to/runbook.md#productifyscaledowntestlostrequests
+              runbook: docs/runbook.md#productifyscaledowntestlostrequests
       - eval_time: 125m
         alertname: ProductifyScaleDownTestLostRequests
         exp_alerts: []
@@ -437,7 +437,7 @@ tests:
           - exp_labels: {severity: ticket, app: shop, group: web}
             exp_annotations:
               summary: 'a replica of shop serves only 70% of what it did, so more replicas run: look at its last release'
-              runbook: docs/how-to/runbook.md#productifyreplicacapacitylost
+              runbook: docs/runbook.md#productifyreplicacapacitylost
 
   - name: evaluations without a plan alert above 10 %
     interval: 1m
@@ -461,7 +461,7 @@ tests:
           - exp_labels: {severity: page, instance: 'agent:9106'}
             exp_annotations:
               summary: '25% of the evaluations on agent:9106 have no plan'
-              runbook: docs/how-to/runbook.md#productifypluginfallbacks
+              runbook: docs/runbook.md#productifypluginfallbacks
 
   - name: missing hosts alert after 15 minutes, whichever instance reports them
     interval: 1m
@@ -482,7 +482,7 @@ tests:
           - exp_labels: {severity: page, pool: default}
             exp_annotations:
               summary: 'for 15 minutes, applications have wanted replicas that do not fit on node pool default'
-              runbook: docs/how-to/runbook.md#productifyhostcapacitywanted
+              runbook: docs/runbook.md#productifyhostcapacitywanted
 
   - name: swarmctl alerts if it is blind, holds a running service, or cannot end a move
     interval: 1m
@@ -508,14 +508,14 @@ tests:
           - exp_labels: {severity: page, instance: 'manager:8889'}
             exp_annotations:
               summary: 'swarmctl on manager:8889 is down or cannot read Docker: no service is scaled'
-              runbook: docs/how-to/runbook.md#productifyswarmctldown
+              runbook: docs/runbook.md#productifyswarmctldown
       - eval_time: 31m
         alertname: ProductifySwarmServiceHeld
         exp_alerts:
           - exp_labels: {severity: ticket, service: web}
             exp_annotations:
               summary: 'web has had no decision for 30 minutes'
-              runbook: docs/how-to/runbook.md#productifyswarmserviceheld
+              runbook: docs/runbook.md#productifyswarmserviceheld
       - eval_time: 29m
         alertname: ProductifySwarmMoveStuck
         exp_alerts: []
@@ -525,7 +525,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations:
               summary: 'a drain or rebalance has kept counts raised for 30 minutes'
-              runbook: docs/how-to/runbook.md#productifyswarmmovestuck
+              runbook: docs/runbook.md#productifyswarmmovestuck
 
   - name: the controller pages when its last replica is down, and resources that stay unready are a ticket
     interval: 1m
@@ -546,7 +546,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations:
               summary: 'for 30 minutes some resources have not been ready, now 2: their counts stay'
-              runbook: docs/how-to/runbook.md#productifyresourcesnotready
+              runbook: docs/runbook.md#productifyresourcesnotready
       - eval_time: 40m
         alertname: ProductifyControllerDown
         exp_alerts: []
@@ -556,7 +556,7 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: 'no controller responds: no workload is scaled'
-              runbook: docs/how-to/runbook.md#productifycontrollerdown
+              runbook: docs/runbook.md#productifycontrollerdown
 
   - name: pods that are replaced do not alert, and pods that are gone do
     interval: 1m
@@ -582,14 +582,14 @@ tests:
           - exp_labels: {severity: page}
             exp_annotations:
               summary: 'no controller responds: no workload is scaled'
-              runbook: docs/how-to/runbook.md#productifycontrollerdown
+              runbook: docs/runbook.md#productifycontrollerdown
       - eval_time: 20m
         alertname: ProductifyOptimizerDown
         exp_alerts:
           - exp_labels: {severity: page, job: productify-optimizer}
             exp_annotations:
               summary: 'the optimizer productify-optimizer cannot be scraped; if it is down, replica counts are kept, not planned'
-              runbook: docs/how-to/runbook.md#productifyoptimizerdown
+              runbook: docs/runbook.md#productifyoptimizerdown
 
   - name: replicas that stay full page, and one short trial does not
     interval: 1m
@@ -606,7 +606,7 @@ tests:
           - exp_labels: {severity: page, app: shop, group: web}
             exp_annotations:
               summary: 'the replicas of shop look full: clients may wait or give up, which its own counters do not show'
-              runbook: docs/how-to/runbook.md#productifyreplicaslookfull
+              runbook: docs/runbook.md#productifyreplicaslookfull
 
   - name: a scale-up that stays refused, unless nobody asks this instance any more
     interval: 1m
@@ -629,7 +629,7 @@ tests:
           - exp_labels: {severity: page, group: web, app: canary}
             exp_annotations:
               summary: 'canary needs 4 more replicas, and the orchestrator does not start them'
-              runbook: docs/how-to/runbook.md#productifyscaleuprefused
+              runbook: docs/runbook.md#productifyscaleuprefused
       - eval_time: 10m
         alertname: ProductifyScaleUpRefused
         exp_alerts: []
@@ -649,7 +649,7 @@ tests:
           - exp_labels: {severity: ticket, instance: one}
             exp_annotations:
               summary: 'one cannot write to its database: decisions and learned state are not saved'
-              runbook: docs/how-to/runbook.md#productifystoredown
+              runbook: docs/runbook.md#productifystoredown
 
   - name: a store that deletes changes is a ticket, and one that deletes unchanged decisions is none
     interval: 1m
@@ -668,7 +668,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations:
               summary: 'the decision log is at its size limit, and deletes changes before their retention ends'
-              runbook: docs/how-to/runbook.md#productifystoretoosmall
+              runbook: docs/runbook.md#productifystoretoosmall
 
   - name: a refused policy file is a ticket once it has lasted five minutes
     interval: 1m
@@ -685,7 +685,7 @@ tests:
           - exp_labels: {severity: ticket}
             exp_annotations:
               summary: 'the policy file is empty, cut off or invalid, so its previous version stays in use'
-              runbook: docs/how-to/runbook.md#productifypolicyfilerefused
+              runbook: docs/runbook.md#productifypolicyfilerefused
 
   - name: a retry storm pages once it has lasted three minutes
     interval: 1m
@@ -702,4 +702,4 @@ tests:
           - exp_labels: {severity: page, app: shop, group: web}
             exp_annotations:
               summary: 'retries seem to keep shop overloaded on its most replicas: scaling cannot end this, so shed load or pause the retries'
-              runbook: docs/how-to/runbook.md#productifyretrystorm
+              runbook: docs/runbook.md#productifyretrystorm

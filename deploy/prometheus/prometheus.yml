@@ -8,7 +8,7 @@
 global:
   scrape_interval: 15s
 
-# docs/how-to/runbook.md explains each alert.
+# docs/runbook.md explains each alert.
 rule_files:
   - alerts.yml
 

@@ -1,5 +1,5 @@
 heat_template_version: 2018-08-31
-description: A pool of Swarm workers that swarmctl grows and shrinks. docs/how-to/openstack.md explains it.
+description: A pool of Swarm workers that swarmctl grows and shrinks. docs/reference/nodes.md explains it.
 
 parameters:
   # Heat refuses to change these four, because it would rebuild or replace every worker without a drain.

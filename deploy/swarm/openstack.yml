@@ -1,4 +1,4 @@
-# Adds machines from OpenStack to the autoscaler. docs/how-to/openstack.md explains it.
+# Adds machines from OpenStack to the autoscaler. docs/reference/nodes.md explains it.
 #
 #   IMAGES=registry.example.com/productify TRAEFIK=proxy_traefik TRAEFIK_PORT=8080 TIMEZONE=Europe/Berlin PLACEMENT=node.hostname==manager1 \
 #     OPTIMIZER_MODE=serve docker stack deploy --with-registry-auth -c swarmctl.yml -c openstack.yml autoscaler

@@ -1,4 +1,4 @@
-# Traefik on port 80 of each manager, for the services on the network "proxy". docs/tutorials/swarm.md explains it.
+# Traefik on port 80 of each manager, for the services on the network "proxy". docs/swarm.md explains it.
 #
 #   docker stack deploy -c proxy.yml proxy
 version: "3.8"
@@ -18,7 +18,7 @@ services:
       - --global.checkNewVersion=false
     ports: [{target: 80, published: 80, mode: host}]
     networks: [proxy, autoscaler_default]
-    # The socket gives full control of the swarm: see docs/how-to/secure.md.
+    # The socket gives full control of the swarm: see docs/operate.md.
     volumes: [/var/run/docker.sock:/var/run/docker.sock:ro]
     deploy:
       mode: global

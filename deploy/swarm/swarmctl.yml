@@ -1,4 +1,4 @@
-# The autoscaler for a Docker Swarm. docs/tutorials/swarm.md explains it.
+# The autoscaler for a Docker Swarm. docs/swarm.md explains it.
 #
 #   openssl rand -hex 16 | docker secret create swarmctl_token -
 #   TIMEZONE=Europe/Berlin docker stack deploy -c swarmctl.yml autoscaler
@@ -23,7 +23,7 @@ services:
       SWARMCTL_TRAEFIK: http://tasks.${TRAEFIK:-traefik}:${TRAEFIK_PORT:-8080}/metrics
     secrets: [swarmctl_token]
     networks: [default, encrypted]
-    # The socket gives full control of the swarm: see docs/how-to/secure.md.
+    # The socket gives full control of the swarm: see docs/operate.md.
     volumes: [/var/run/docker.sock:/var/run/docker.sock]
     # It undoes or finishes a drain before it stops.
     stop_grace_period: 1m
@@ -43,7 +43,7 @@ services:
         fi
         exec /opt/optimizer/optimizer
     environment:
-      # The defaults of all services, and the templates for the label swarmctl.policy: see docs/explanation/reactive-rules.md.
+      # The defaults of all services, and the templates for the label swarmctl.policy: see docs/reference/advanced.md.
       POLICY: |
         defaults:
           max_replicas: 10

@@ -7,7 +7,7 @@
 #
 #   nomad var put nomad/jobs/productify-autoscaler optimizer_token="..." optimizer_cert=@optimizer.pem
 #
-# With ACLs, bind a policy to this job: docs/how-to/secure-nomad.md.
+# With ACLs, bind a policy to this job: docs/nomad.md.
 
 job "productify-autoscaler" {
   datacenters = ["dc1"]

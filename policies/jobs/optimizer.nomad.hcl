@@ -12,7 +12,7 @@ job "productify-optimizer" {
   type        = "service"
 
   group "optimizer" {
-    # You can run several instances if they share a decision log in PostgreSQL: docs/how-to/several-instances.md.
+    # You can run several instances if they share a decision log in PostgreSQL: docs/operate.md.
     count = 1
 
     # Keeps the decision log when the job is updated.
@@ -97,7 +97,7 @@ job "productify-optimizer" {
       }
 
       # The identity and the next templates are only for the engine node-share, which reads the nodes.
-      # With TLS, add its three files to the variable: docs/how-to/secure-nomad.md.
+      # With TLS, add its three files to the variable: docs/nomad.md.
       identity {
         env = true
       }

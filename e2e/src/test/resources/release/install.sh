@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # ReleaseTest runs this on a clean Debian, with $form set to packages or archives.
-# The directory page has the shell blocks of docs/how-to/install.md.
+# The directory page has the shell blocks of docs/nomad.md.
 : "${form:?}"
 trap 'echo "line $LINENO failed: $BASH_COMMAND"' ERR
 units=(productify-optimizer.service productify-scaler.service)

@@ -1,4 +1,4 @@
-# The resources that replicas export. docs/reference/resources.md explains the keys.
+# The resources that replicas export. docs/reference/load-sources.md explains the keys.
 # Of the entries with one name, the first that an application has is read.
 
 tomcat:

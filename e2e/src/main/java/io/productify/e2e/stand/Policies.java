@@ -43,7 +43,7 @@ public record Policies(int min, int max, Duration step, Duration cooldown) {
         min, max, step.toSeconds(), cooldown.toSeconds(), String.join("\n", checks).indent(4));
   }
 
-  /** Returns a check with the README's block of two lines, and further lines. */
+  /** Returns a check with a load and an SLO, and further lines. */
   public String twoLines(String load, String... more) {
     return check(
         "predictive",

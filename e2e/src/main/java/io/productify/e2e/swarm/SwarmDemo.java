@@ -42,7 +42,7 @@ public final class SwarmDemo {
       daemon.waitFor(27, TimeUnit.SECONDS);
     }
     System.out.println(
-        "The load came for 25 seconds. docs/tutorials/swarm.md sets this up on your swarm.");
+        "The load came for 25 seconds. docs/swarm.md sets this up on your swarm.");
     System.exit(0);
   }
 }

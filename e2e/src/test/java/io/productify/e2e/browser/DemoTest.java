@@ -46,7 +46,7 @@ class DemoTest {
         .containsSubsequence("before the load", "has opened", "No count prevents the errors")
         .doesNotContain("\u001b");
     List<String> closing = lines.subList(lines.size() - 3, lines.size());
-    assertThat(Files.readString(parts.home().resolve("docs/tutorials/demo.md"))).contains(closing);
+    assertThat(Files.readString(parts.home().resolve("docs/start.md"))).contains(closing);
 
     // The optimizer has found the slower release by itself, and blames no replica for the database.
     String[] address = lines.get(0).split(" |/#|=", -1);
@@ -84,7 +84,7 @@ class DemoTest {
     ChildProcess demo = demo("--llm", "--stay");
     awaitTheDay(demo, "^KEDA .* GPU-hours");
     List<String> lines = demo.log().lines();
-    assertThat(Files.readString(parts.home().resolve("docs/how-to/model-servers.md")))
+    assertThat(Files.readString(parts.home().resolve("docs/loads.md")))
         .contains(lines.subList(lines.size() - 2, lines.size()));
 
     Browser browser = scene.own(Browser.start(scene.path("pictures")));

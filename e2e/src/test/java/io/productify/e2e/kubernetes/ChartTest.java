@@ -272,7 +272,7 @@ class ChartTest {
   @Test
   void anApplicationsChartGivesUpItsCountWithoutAFall() throws IOException {
     String page =
-        Files.readString(SCENE.parts().home().resolve("docs/how-to/operate-kubernetes.md"));
+        Files.readString(SCENE.parts().home().resolve("docs/kubernetes.md"));
     String advice =
         page.lines().filter(line -> line.contains("lookup \"")).findAny().orElseThrow().strip();
     Workload shop = cluster.deployment("shop");
@@ -300,10 +300,10 @@ class ChartTest {
   void theIdentitiesOfTheManualReachTheOptimizersPod() throws IOException {
     List<Json> pods = new ArrayList<>();
     Matcher values =
-        Pattern.compile("(?s)```yaml\n(.*?)```")
+        Pattern.compile("(?s)```yaml\n(prometheusUrl:.*?)```")
             .matcher(
                 Files.readString(
-                    SCENE.parts().home().resolve("docs/how-to/prometheus-identity.md")));
+                    SCENE.parts().home().resolve("docs/kubernetes.md")));
     while (values.find()) {
       assertThat(
               plane

@@ -503,7 +503,7 @@ class WorkloadsTest {
   @Test
   void theManifestsOfTheDocumentationAreAccepted() throws IOException {
     List<String> manifests = new ArrayList<>();
-    for (String page : List.of("reference/kubernetes.md", "how-to/replace-an-hpa.md")) {
+    for (String page : List.of("kubernetes.md", "reference/nodes.md")) {
       Pattern.compile("(?s)```yaml\n(apiVersion: productify.*?)```")
           .matcher(Files.readString(SCENE.parts().home().resolve("docs/" + page)))
           .results()

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AlertRulesTest {
 
   private static final String RULES = "deploy/prometheus/alerts.yml";
-  private static final String RUNBOOK = "docs/how-to/runbook.md";
+  private static final String RUNBOOK = "docs/runbook.md";
   private static final Pattern SECTION = Pattern.compile("(?m)^## (Productify\\w+)$");
   private static final Pattern TESTED = Pattern.compile("alertname: (\\w+)\\n\\s+exp_alerts:\\n");
 

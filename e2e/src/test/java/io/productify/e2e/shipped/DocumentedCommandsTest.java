@@ -56,9 +56,9 @@ class DocumentedCommandsTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
-    "docs/tutorials/demo.md, ask",
+    "docs/start.md, ask",
     "docs/reference/api.md, errors",
-    "docs/reference/decision-log.md, decision-log"
+    "docs/reference/commands.md, decision-log"
   })
   void whatAReaderPastesDoesWhatThePageSays(String page, String block) throws IOException {
     run(page, block);
@@ -66,8 +66,8 @@ class DocumentedCommandsTest {
 
   @ParameterizedTest(name = "{0}: {1}")
   @CsvSource({
-    "docs/contributing/tools.md, select-order, optimizer\\.sarimax-order=\\S+",
-    "docs/how-to/backtest.md, backtest, (?m)^  in hindsight .*$"
+    "docs/contributing/architecture.md, select-order, optimizer\\.sarimax-order=\\S+",
+    "docs/reference/commands.md, backtest, (?m)^  in hindsight .*$"
   })
   void theResultIsTheOneThatThePageShows(String page, String block, String result)
       throws IOException {

@@ -88,7 +88,7 @@ class DocumentedLinksTest {
   }
 
   @Test
-  void theIndexListsEveryPageButTheSingleDecisions() throws IOException {
+  void theIndexListsEveryPage() throws IOException {
     Path docs = HOME.resolve("docs");
     Path index = docs.resolve("README.md");
     List<Path> listed =
@@ -99,7 +99,6 @@ class DocumentedLinksTest {
 
     assertThat(pages())
         .filteredOn(page -> page.startsWith(docs) && !page.equals(index))
-        .filteredOn(page -> !docs.relativize(page).toString().matches(".*decisions/\\d.*"))
         .isSubsetOf(listed);
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Packs a release and installs it on a clean Debian, with the commands of docs/how-to/install.md.
+ * Packs a release and installs it on a clean Debian, with the commands of docs/nomad.md.
  * It needs root, and a build with {@code -Pbundle,sbom}.
  */
 @Tag("sbom")
@@ -40,7 +40,7 @@ class ReleaseTest {
     scene = new Scene(PARTS, "release");
     run(0, release());
     BLOCK
-        .matcher(Files.readString(HOME.resolve("docs/how-to/install.md")))
+        .matcher(Files.readString(HOME.resolve("docs/nomad.md")))
         .results()
         .forEach(block -> scene.write("page/" + block.group(1), block.group(2)));
     for (Path file :

@@ -163,7 +163,7 @@ public final class ManifestReader implements PolicyReader {
         + " has no effect on this object"
         + NearestName.of(key.substring(PREFIX.length()), names)
             .map(name -> " (did you mean %s%s?)".formatted(PREFIX, name))
-            .orElse(": see docs/reference/kubernetes.md");
+            .orElse(": see docs/kubernetes.md");
   }
 
   private static List<String> ownKeys(Json metadata) {

@@ -155,7 +155,7 @@ class DecisionMetricsTest {
         (int)
             meters.getMeters().stream().filter(m -> "news".equals(m.getId().getTag("app"))).count();
     assertThat(meters.getMeters()).hasSize(series + ofOne);
-    assertThat(ofOne).as("as docs/reference/exported-metrics.md says").isEqualTo(42);
+    assertThat(ofOne).as("as docs/reference/metrics.md says").isEqualTo(42);
   }
 
   @Test

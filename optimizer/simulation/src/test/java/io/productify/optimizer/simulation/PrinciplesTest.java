@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The principles of docs/explanation/model.md. 100 requests/s need seven or eight replicas. */
+/** The principles of docs/how-it-decides.md. 100 requests/s need seven or eight replicas. */
 class PrinciplesTest {
 
   private final ServiceProfile service = new ServiceProfile();

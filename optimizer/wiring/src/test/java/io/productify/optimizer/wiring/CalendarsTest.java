@@ -145,7 +145,7 @@ class CalendarsTest {
 
   @Test
   void theExampleOfTheGuideIsRight() throws IOException {
-    String guide = Files.readString(Path.of("../../docs/how-to/events.md"));
+    String guide = Files.readString(Path.of("../../docs/how-it-decides.md"));
     int start = guide.indexOf("    optimizer.timezone=");
     Properties example = new Properties();
     example.load(new StringReader(guide.substring(start, guide.indexOf("\n\n", start))));

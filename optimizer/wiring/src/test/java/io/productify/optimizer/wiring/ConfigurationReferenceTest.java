@@ -35,15 +35,11 @@ class ConfigurationReferenceTest {
   }
 
   @Test
-  void thePageOfTheSettingsHasEverySettingAndItsSpellings() throws IOException {
+  void thePageOfTheSettingsHasEverySetting() throws IOException {
     SettingTable settings = SettingTable.read();
 
-    assertThat(generated("settings.md", KeyTable.keys(), settings.meanings(), settings.spellings()))
-        .contains(firstCells(settings.meanings()))
-        .contains(
-            "| `service_level` | `swarmctl.service_level` | `overrides.service_level` | `OPTIMIZER_SERVICE_LEVEL` |",
-            "| `sla_soft` | `swarmctl.sla_soft` | `overrides.sla_soft` | `OPTIMIZER_PLAN_SLA_SOFT` |",
-            "| `scale_down_cpu` | `swarmctl.scale_down_cpu` | `overrides.scale_down_cpu` | |");
+    assertThat(generated("settings.md", KeyTable.keys(), settings.meanings()))
+        .contains(firstCells(settings.meanings()));
   }
 
   @Test

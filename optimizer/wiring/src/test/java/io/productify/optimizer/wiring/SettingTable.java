@@ -31,7 +31,7 @@ record SettingTable(List<Setting> settings) {
           inCheck(
               "load",
               "load",
-              "Where the requests are counted: [`SOURCE:NAME` or `query`](../how-to/name-the-load.md)"),
+              "Where the requests are counted: [`SOURCE:NAME` or `query`](../loads.md#name-the-load)"),
           inCheck("load_matchers", "load_matchers", "Label matchers that narrow the load"),
           new Setting(
               "query",
@@ -59,7 +59,7 @@ record SettingTable(List<Setting> settings) {
               List.of(
                   "",
                   "",
-                  "The [engine](../explanation/how-a-count-is-decided.md#three-engines) that plans")),
+                  "The [engine](advanced.md#engines) that plans")),
           new Setting(
               "template",
               new Spelling("template", "policy", "overrides.template", ""),
@@ -133,20 +133,6 @@ record SettingTable(List<Setting> settings) {
         rows(setting ->
             Stream.concat(Stream.of(code(setting.name())), setting.description().stream())
                 .toList()));
-  }
-
-  TieredTable spellings() {
-    return new TieredTable(
-        "spellings",
-        List.of("policy", "label", "request", "environment"),
-        rows(setting -> cells(setting.spelling())));
-  }
-
-  private static List<String> cells(Spelling spelling) {
-    String label = spelling.label().isEmpty() ? "" : "swarmctl." + spelling.label();
-    return Stream.of(spelling.policy(), label, spelling.request(), spelling.environment())
-        .map(TieredTable::code)
-        .toList();
   }
 
   private Map<String, List<String>> rows(Function<Setting, List<String>> cells) {

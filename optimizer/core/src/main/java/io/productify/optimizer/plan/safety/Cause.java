@@ -22,13 +22,13 @@ public enum Cause {
   GUESSED(
       "the load is %s, and a replica is guessed to serve %s",
       "",
-      "Nothing has been measured yet, or only the size of a replica is known. If this stays, [set the capacity](../how-to/set-the-capacity.md).",
+      "Nothing has been measured yet, or only the size of a replica is known. If this stays, [set the capacity](../loads.md#state-the-limit-of-a-replica).",
       "117 requests/s",
       "40"),
   MEASURED(
       "%s %s %% busy, and the target is %s %%",
       "",
-      "The capacity follows from the [utilization](capacity.md#measured-utilization) of the resource that fills first.",
+      "The capacity follows from the [utilization](../how-it-decides.md#measured-utilization) of the resource that fills first.",
       "threads are",
       "93",
       "85"),
@@ -38,7 +38,7 @@ public enum Cause {
   CEILING(
       "the load is %s, and a replica may use %s",
       "",
-      "The load is [CPU](../how-to/scale-by-cpu.md), and that is its ceiling.",
+      "The load is [CPU](../loads.md#cpu), and that is its ceiling.",
       "12 cores",
       "1.6"),
   LOAD(
@@ -47,7 +47,7 @@ public enum Cause {
   HEADROOM(
       "the load is %s, and the forecast with headroom is %s",
       "",
-      "The forecast or the [headroom](service-level.md) needs them. A lower `service_level` keeps less.",
+      "The forecast or the [headroom](../how-it-decides.md#the-slo-and-the-error-budget) needs them. A lower `service_level` keeps less.",
       "117 requests/s",
       "160"),
   BACKLOG(
@@ -61,7 +61,7 @@ public enum Cause {
   PROBE(
       "a scale-down test checks whether these are enough",
       "",
-      "A [scale-down test](capacity.md#scale-down-tests) is undone if requests fail or slow down. To end it at once, [pause scale-downs](../how-to/pause-scaling.md) and raise the minimum. No test exceeds the [allowed load](capacity.md#the-allowed-load)."),
+      "A [scale-down test](../how-it-decides.md#scale-down-tests) is undone if requests fail or slow down. To end it at once, [pause scale-downs](../operate.md#pause-scaling) and raise the minimum. No test exceeds the [allowed load](../how-it-decides.md#the-allowed-load)."),
   PROVEN_RATE(
       "%s would need only %s, but fewer are not known to be enough",
       "",
@@ -71,35 +71,35 @@ public enum Cause {
   RECENT_WORK(
       "the load of the last minutes needed these replicas",
       "",
-      "The counter [cannot show an overload](inside-counters.md), so the count follows a fall late."),
+      "The counter [cannot show an overload](../loads.md#counters-inside-the-replicas), so the count follows a fall late."),
   UNMEASURED(
       "no replica is removed until the utilization is measured again",
       "",
-      "The series of a resource are missing. No count falls until it is [measured](capacity.md#measured-utilization) again, for at most 15 minutes."),
+      "The series of a resource are missing. No count falls until it is [measured](../how-it-decides.md#measured-utilization) again, for at most 15 minutes."),
   ABOVE_THE_ALLOWED_LOAD(
       "fewer replicas would exceed their allowed %s now", "",
-      "The forecast or the counted load asks for fewer than [what is measured now](safety-rules.md#two-rules-on-what-is-measured).",
+      "The forecast or the counted load asks for fewer than [what is measured now](../how-it-decides.md#checks-against-the-newest-measurements).",
           "CPU"),
   ABOVE_THE_CEILING(
       "the use of %s is above its ceiling", "",
-      "The counted load [does not explain that use](safety-rules.md#two-rules-on-what-is-measured), so replicas are added as by an HPA.",
+      "The counted load [does not explain that use](../how-it-decides.md#checks-against-the-newest-measurements), so replicas are added as by an HPA.",
           "CPU"),
   EXPENSIVE_HOUR(
       "requests took more CPU at this time on earlier days",
       "",
-      "The replicas for [recurring work](capacity.md#measured-utilization) come before it."),
+      "The replicas for [recurring work](../how-it-decides.md#measured-utilization) come before it."),
   ROLLOUT(
       "new replicas of the rollout may be slow at first",
       "",
-      "On Kubernetes a [rollout](safety-rules.md#floors) gets a quarter more replicas than its load needs."),
+      "On Kubernetes a [rollout](../how-it-decides.md#safety-rules) gets a quarter more replicas than its load needs."),
   NEW_REQUESTS(
       "requests wait for a replica, or have just come",
       "",
-      "With a minimum of 0, [one replica runs](../how-to/scale-to-zero.md) while the check's query is above zero, or an activator holds requests."),
+      "With a minimum of 0, [one replica runs](../nomad.md#scale-a-service-to-zero) while the check's query is above zero, or an activator holds requests."),
   MEMORY(
       "fewer might use over 90 %% of their memory",
       "",
-      "A higher memory limit would [allow fewer](safety-rules.md#replicas-that-die). On Nomad, replace `memory_max = -1` by a number."),
+      "A higher memory limit would [allow fewer](../how-it-decides.md#replicas-that-die). On Nomad, replace `memory_max = -1` by a number."),
   DROPPED_ITEMS(
       "with fewer, the broker might drop items",
       "",
@@ -107,12 +107,12 @@ public enum Cause {
   RULE(
       "%s",
       "",
-      "An [event, a schedule](../how-to/events.md) or a [reactive rule](../explanation/reactive-rules.md) has set the count.",
+      "An [event, a schedule](../how-it-decides.md#events-and-schedules) or a [reactive rule](advanced.md#reactive-rules) has set the count.",
       "at least 15 by the calendar"),
   PAUSED(
       "%s",
       "",
-      "An operator has [paused](../how-to/pause-scaling.md) this direction. The sentence that follows says until when.",
+      "An operator has [paused](../operate.md#pause-scaling) this direction. The sentence that follows says until when.",
       "the load needs 4"),
   FIRST_DAY(
       "less than a day of CPU is known",
@@ -121,12 +121,12 @@ public enum Cause {
   TRIAL(
       "%s, so more replicas are being tried",
       "No action yet",
-      "This is a [scale-up test](capacity.md#scale-up-tests), which slow responses start too. Its replicas are removed within minutes if they do not help.",
+      "This is a [scale-up test](../how-it-decides.md#scale-up-tests), which slow responses start too. Its replicas are removed within minutes if they do not help.",
       "20 % of the requests fail"),
   CATCHING_UP(
       "%s, and these work off the backlog",
       "No action yet",
-      "The workers stay until the [queue](../how-to/queue-workers.md) has caught up.",
+      "The workers stay until the [queue](../loads.md#queue-workers) has caught up.",
       "the oldest of 5755 items waits 95 s"),
   NO_RELIEF(
       "%s, and more replicas did not help",
@@ -136,7 +136,7 @@ public enum Cause {
   CONTENTION(
       "more replicas lowered the throughput",
       "Look for locks or a connection limit",
-      "The replicas compete for something that they share, so the count [stays below that of the scale-up](capacity.md#when-more-replicas-make-it-worse)."),
+      "The replicas compete for something that they share, so the count [stays below that of the scale-up](../how-it-decides.md#scale-up-tests)."),
   OUTAGE(
       "most requests fail at saturated replicas, so none is removed",
       "Look for retries or a stalled dependency",
@@ -144,7 +144,7 @@ public enum Cause {
   RETRY_STORM(
       "%s, and retries seem to overload even the maximum",
       "Shed load or pause the retries",
-      "Far more requests come than before, and fewer succeed. [Scaling cannot end this](../how-to/runbook.md#productifyretrystorm).",
+      "Far more requests come than before, and fewer succeed. [Scaling cannot end this](../runbook.md#productifyretrystorm).",
       "94 % of the requests fail"),
   HARM_AT_MAXIMUM(
       "%s, and that is the maximum",
@@ -162,15 +162,15 @@ public enum Cause {
   ROLLBACK(
       "requests failed, and this count last served well",
       "No action unless it returns",
-      "A [rollback](safety-rules.md#rollback) eases by itself. If it returns, lower `requests_per_second_per_replica`."),
+      "A [rollback](../how-it-decides.md#rollback) eases by itself. If it returns, lower `requests_per_second_per_replica`."),
   OVERLOADED(
       "fewer were overloaded, or are not known to be enough",
       "No action is needed",
-      "Replicas that ended an [overload](safety-rules.md#overload) are kept for a time."),
+      "Replicas that ended an [overload](../how-it-decides.md#rollback) are kept for a time."),
   DEATH(
       "with fewer, a replica died or was restarted",
       "Check its memory and its log",
-      "The count stays above the one at which [a replica died](safety-rules.md#replicas-that-die). On Nomad, a restart by a `template` counts too."),
+      "The count stays above the one at which [a replica died](../how-it-decides.md#replicas-that-die). On Nomad, a restart by a `template` counts too."),
   MAXIMUM(
       "that is the maximum, and the load needs %s",
       "Raise it", "Requests may not fail yet, but the headroom is gone.", "14"),
@@ -182,17 +182,17 @@ public enum Cause {
   BLOCKED(
       "%s",
       "Check the orchestrator",
-      "The orchestrator [does not carry out the scale-up](../how-to/runbook.md#productifyscaleuprefused).",
+      "The orchestrator [does not carry out the scale-up](../runbook.md#productifyscaleuprefused).",
       "no replica starts for this scale-up, as in a cooldown, a deployment or a full cluster"),
   VANISHED_LOAD(
       "%s",
       "Check that traffic reaches the service",
-      "The usual count [stays](safety-rules.md#floors) for `vanished_load_hold`.",
+      "The usual count [stays](../how-it-decides.md#safety-rules) for `vanished_load_hold`.",
       "the load vanished at 14:03 and may come back at once"),
   DOUBT(
       "%s",
       "No action unless it lasts ten minutes",
-      "No count falls while the load data is [incomplete](../how-to/runbook.md#productifyloadindoubt). If it lasts, check which replicas Prometheus does not scrape. After a start it reads `the history is not read yet` or `the models are not fitted yet`.",
+      "No count falls while the load data is [incomplete](../runbook.md#productifyloadindoubt). If it lasts, check which replicas Prometheus does not scrape. After a start it reads `the history is not read yet` or `the models are not fitted yet`.",
       "4 of 7 replicas are measured"),
   LATE(
       "the plan was late",

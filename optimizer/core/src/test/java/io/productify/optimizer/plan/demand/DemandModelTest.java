@@ -96,7 +96,7 @@ class DemandModelTest {
 
   @Test
   void tellsHowManyRequestsOneReplicaServes() {
-    // The worked example of docs/explanation/advanced-planning.md: 0.5 / (0.1 s * 0.05) = 100
+    // The worked example of docs/reference/advanced.md: 0.5 / (0.1 s * 0.05) = 100
     // requests per second.
     Levels levels = new Levels(Map.of(Series.RESPONSE_TIME, 0.1));
     assertThat(MODEL.requestsPerSecondPerReplica(0.5, levels)).isEqualTo(100, within(1e-9));

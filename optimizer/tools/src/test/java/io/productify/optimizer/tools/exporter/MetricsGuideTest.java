@@ -19,12 +19,12 @@ import picocli.CommandLine;
 class MetricsGuideTest {
 
   private static String guide() throws IOException {
-    return Files.readString(Path.of("../../docs/contributing/tools.md"));
+    return Files.readString(Path.of("../../docs/contributing/architecture.md"));
   }
 
   @Test
   void namesEverySeriesAndEveryRecording() throws IOException {
-    String inputs = Files.readString(Path.of("../../docs/reference/input-metrics.md"));
+    String inputs = Files.readString(Path.of("../../docs/reference/load-sources.md"));
     assertThat(Series.allMetrics())
         .allSatisfy(metric -> assertThat(inputs).contains("`" + metric.defaultName() + "`"));
     assertThat(guide()).contains(RecordedMetricsSource.RECORDINGS);

@@ -30,7 +30,7 @@ public interface OptimizerConfig {
 
   /**
    * File with the accepted tokens instead, one per line; read again when it changes: see <a
-   * href="how-to/secure.md#secrets">secrets</a>.
+   * href="operate.md#tokens-and-secrets">secrets</a>.
    */
   Optional<Path> tokenFile();
 
@@ -39,7 +39,7 @@ public interface OptimizerConfig {
 
   /**
    * Bearer token that can change nothing, for the console and dashboards: see <a
-   * href="how-to/secure.md#a-read-only-token">a read-only token</a>.
+   * href="operate.md#tokens-and-secrets">a read-only token</a>.
    */
   Optional<String> readToken();
 
@@ -51,7 +51,7 @@ public interface OptimizerConfig {
 
   /**
    * Engine that plans, unless the request or the canary chooses another one: see <a
-   * href="explanation/how-a-count-is-decided.md#three-engines">engines</a>.
+   * href="reference/advanced.md#engines">engines</a>.
    */
   @WithDefault("milp")
   String engine();
@@ -106,7 +106,7 @@ public interface OptimizerConfig {
   int servingCapacity();
 
   /**
-   * <a href="explanation/forecast.md#drift-and-calibration">Drift score</a> at which the models of
+   * <a href="how-it-decides.md#the-forecast">Drift score</a> at which the models of
    * an application are fitted again, above 0 and at most 1; 1 turns this off.
    */
   @WithDefault("0.5")
@@ -217,7 +217,7 @@ public interface OptimizerConfig {
 
   /**
    * Dates to treat as another weekday, and events with a multiplier of the load or a lowest count:
-   * see <a href="how-to/events.md#calendar">calendar</a>.
+   * see <a href="how-it-decides.md#calendar">calendar</a>.
    */
   Optional<List<String>> calendar();
 
@@ -229,13 +229,13 @@ public interface OptimizerConfig {
   int stalenessSeconds();
 
   /**
-   * YAML file with further <a href="how-to/name-the-load.md#your-own-source">load sources</a>; one
+   * YAML file with further <a href="reference/load-sources.md#your-own-source">load sources</a>; one
    * with the name of a shipped source replaces it.
    */
   Optional<Path> loadSourcesFile();
 
   /**
-   * YAML file with further <a href="reference/resources.md#your-own-resource">resources of a
+   * YAML file with further <a href="reference/load-sources.md#your-own-resource">resources of a
    * replica</a>, such as a pool of workers; one with the key of a shipped resource replaces it.
    */
   Optional<Path> resourcesFile();
@@ -263,7 +263,7 @@ public interface OptimizerConfig {
 
   /**
    * Regressors of SARIMAX for days and weeks: {@code seasonal_profile}, {@code fourier_only} or
-   * {@code none}; see <a href="explanation/forecast.md">forecast</a>.
+   * {@code none}; see <a href="how-it-decides.md#the-forecast">forecast</a>.
    */
   @WithDefault("seasonal_profile")
   String exogStrategy();
@@ -282,7 +282,7 @@ public interface OptimizerConfig {
   String combine();
 
   /**
-   * Order of the SARIMAX model, as <a href="reference/commands.md#select-order">{@code optimizer
+   * Order of the SARIMAX model, as <a href="reference/commands.md#commands">{@code optimizer
    * select-order}</a> prints it, for example {@code (1,0,1)(1,0,0)[20]}.
    */
   @WithDefault("(1,1,1)")
@@ -343,7 +343,7 @@ public interface OptimizerConfig {
   Map<String, Optional<Double>> weight();
 
   /**
-   * Promised <a href="reference/service-level.md">service level</a>: share of the load in percent
+   * Promised <a href="how-it-decides.md#the-slo-and-the-error-budget">service level</a>: share of the load in percent
    * that replicas must have the capacity to serve, for example {@code 99.9}; unset means 0, which
    * promises nothing.
    */
@@ -358,7 +358,7 @@ public interface OptimizerConfig {
 
   /**
    * YAML file with scaling policies, read again when it changes: see <a
-   * href="explanation/reactive-rules.md#the-policy-file">policy file</a>.
+   * href="reference/advanced.md#the-policy-file">policy file</a>.
    */
   Optional<Path> policyFile();
 
@@ -384,7 +384,7 @@ public interface OptimizerConfig {
 
     /**
      * PEM file with the certificate of the service, followed by intermediate certificates; turns on
-     * <a href="how-to/secure.md#tls">TLS</a>.
+     * <a href="operate.md#tls">TLS</a>.
      */
     Optional<Path> certFile();
 
@@ -517,7 +517,7 @@ public interface OptimizerConfig {
   interface DecisionKeys {
 
     /**
-     * Database of the <a href="reference/decision-log.md">decision log</a>: {@code
+     * Database of the <a href="operate.md#the-decision-log">decision log</a>: {@code
      * jdbc:sqlite:FILE}, {@code jdbc:postgresql://HOST:PORT/DATABASE}, or {@code none}. Credentials
      * in the URL stop the start.
      */
@@ -545,7 +545,7 @@ public interface OptimizerConfig {
     int stateRetentionDays();
 
     /**
-     * <a href="reference/decision-log.md#size-limit">Largest size</a> of the database; 4000 if it
+     * <a href="operate.md#size-limit">Largest size</a> of the database; 4000 if it
      * is not set. An SQLite file never takes more than 90 % of the room on its volume.
      */
     OptionalInt maxMegabytes();
@@ -560,7 +560,7 @@ public interface OptimizerConfig {
 
     /**
      * Room in the database for the inputs of decisions, which a <a
-     * href="how-to/report-a-fault.md">recording</a> replays. The oldest go first; 0 keeps none.
+     * href="operate.md#report-a-fault">recording</a> replays. The oldest go first; 0 keeps none.
      */
     @WithDefault("200")
     int maxMegabytes();

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ResourceFileTest {
-  private static final Path PAGE = Path.of("../../docs/reference/resources.md");
+  private static final Path PAGE = Path.of("../../docs/reference/load-sources.md");
 
   @TempDir private Path directory;
 
@@ -25,7 +25,7 @@ class ResourceFileTest {
   @Test
   void theExampleOfTheManualComesFirstAndTurnsOffAShippedResource() throws IOException {
     List<ResourceSeries> all =
-        read(Files.readString(PAGE).split("```yaml\n", -1)[1].split("```", -1)[0]);
+        read(Files.readString(PAGE).split("```yaml\n", -1)[3].split("```", -1)[0]);
 
     assertThat(all.get(0).name()).isEqualTo("database connections");
     assertThat(all.get(0).measure()).isEqualTo(ResourceSeries.Measure.BUSY_SECONDS);
