@@ -41,8 +41,7 @@ public final class SwarmDemo {
       load.close();
       daemon.waitFor(27, TimeUnit.SECONDS);
     }
-    System.out.println(
-        "The load came for 25 seconds. docs/swarm.md sets this up on your swarm.");
+    System.out.println("The load came for 25 seconds. docs/swarm.md sets this up on your swarm.");
     System.exit(0);
   }
 }

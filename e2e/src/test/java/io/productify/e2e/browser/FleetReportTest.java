@@ -136,7 +136,8 @@ class FleetReportTest {
             assertThat(figure(policy, "# The service level of ([\\d.]+) %.* your SLO"))
                 .isEqualTo(figure(policy, "serviceLevel: ([\\d.]+)")));
     browser.find("section details a").click();
-    assertThat(browser.text(":target")).contains("Helm chart", "plugin", "swarmctl", "docs/README.md");
+    assertThat(browser.text(":target"))
+        .contains("Helm chart", "plugin", "swarmctl", "docs/README.md");
   }
 
   @Test

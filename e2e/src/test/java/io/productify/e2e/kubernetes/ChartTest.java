@@ -271,8 +271,7 @@ class ChartTest {
   /** The template is the one of the manual. */
   @Test
   void anApplicationsChartGivesUpItsCountWithoutAFall() throws IOException {
-    String page =
-        Files.readString(SCENE.parts().home().resolve("docs/kubernetes.md"));
+    String page = Files.readString(SCENE.parts().home().resolve("docs/kubernetes.md"));
     String advice =
         page.lines().filter(line -> line.contains("lookup \"")).findAny().orElseThrow().strip();
     Workload shop = cluster.deployment("shop");
@@ -301,9 +300,7 @@ class ChartTest {
     List<Json> pods = new ArrayList<>();
     Matcher values =
         Pattern.compile("(?s)```yaml\n(prometheusUrl:.*?)```")
-            .matcher(
-                Files.readString(
-                    SCENE.parts().home().resolve("docs/kubernetes.md")));
+            .matcher(Files.readString(SCENE.parts().home().resolve("docs/kubernetes.md")));
     while (values.find()) {
       assertThat(
               plane

@@ -22,8 +22,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Packs a release and installs it on a clean Debian, with the commands of docs/nomad.md.
- * It needs root, and a build with {@code -Pbundle,sbom}.
+ * Packs a release and installs it on a clean Debian, with the commands of docs/nomad.md. It needs
+ * root, and a build with {@code -Pbundle,sbom}.
  */
 @Tag("sbom")
 @Tag("release")

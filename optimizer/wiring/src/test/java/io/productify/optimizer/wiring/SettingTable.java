@@ -56,10 +56,7 @@ record SettingTable(List<Setting> settings) {
           new Setting(
               "engine",
               new Spelling("engine", "engine", "engine", "OPTIMIZER_ENGINE"),
-              List.of(
-                  "",
-                  "",
-                  "The [engine](advanced.md#engines) that plans")),
+              List.of("", "", "The [engine](advanced.md#engines) that plans")),
           new Setting(
               "template",
               new Spelling("template", "policy", "overrides.template", ""),

@@ -37,10 +37,7 @@ public enum Cause {
       "", "The capacity is configured, or a backlog has shown it.", "117 requests/s", "40"),
   CEILING(
       "the load is %s, and a replica may use %s",
-      "",
-      "The load is [CPU](../loads.md#cpu), and that is its ceiling.",
-      "12 cores",
-      "1.6"),
+      "", "The load is [CPU](../loads.md#cpu), and that is its ceiling.", "12 cores", "1.6"),
   LOAD(
       "the load is %s",
       "", "Requests have no weight in the demand, so other work sets the count.", "117 requests/s"),

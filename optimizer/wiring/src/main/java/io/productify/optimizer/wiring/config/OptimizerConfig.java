@@ -106,8 +106,8 @@ public interface OptimizerConfig {
   int servingCapacity();
 
   /**
-   * <a href="how-it-decides.md#the-forecast">Drift score</a> at which the models of
-   * an application are fitted again, above 0 and at most 1; 1 turns this off.
+   * <a href="how-it-decides.md#the-forecast">Drift score</a> at which the models of an application
+   * are fitted again, above 0 and at most 1; 1 turns this off.
    */
   @WithDefault("0.5")
   double driftRefitThreshold();
@@ -229,8 +229,8 @@ public interface OptimizerConfig {
   int stalenessSeconds();
 
   /**
-   * YAML file with further <a href="reference/load-sources.md#your-own-source">load sources</a>; one
-   * with the name of a shipped source replaces it.
+   * YAML file with further <a href="reference/load-sources.md#your-own-source">load sources</a>;
+   * one with the name of a shipped source replaces it.
    */
   Optional<Path> loadSourcesFile();
 
@@ -343,9 +343,9 @@ public interface OptimizerConfig {
   Map<String, Optional<Double>> weight();
 
   /**
-   * Promised <a href="how-it-decides.md#the-slo-and-the-error-budget">service level</a>: share of the load in percent
-   * that replicas must have the capacity to serve, for example {@code 99.9}; unset means 0, which
-   * promises nothing.
+   * Promised <a href="how-it-decides.md#the-slo-and-the-error-budget">service level</a>: share of
+   * the load in percent that replicas must have the capacity to serve, for example {@code 99.9};
+   * unset means 0, which promises nothing.
    */
   Optional<String> serviceLevel();
 
@@ -545,8 +545,8 @@ public interface OptimizerConfig {
     int stateRetentionDays();
 
     /**
-     * <a href="operate.md#size-limit">Largest size</a> of the database; 4000 if it
-     * is not set. An SQLite file never takes more than 90 % of the room on its volume.
+     * <a href="operate.md#size-limit">Largest size</a> of the database; 4000 if it is not set. An
+     * SQLite file never takes more than 90 % of the room on its volume.
      */
     OptionalInt maxMegabytes();
 
