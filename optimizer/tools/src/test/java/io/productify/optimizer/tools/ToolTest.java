@@ -25,8 +25,9 @@ class ToolTest {
   }
 
   @Test
-  void neitherTheHelpNorTheDoctorOfTheServiceNamesThem() {
+  void neitherTheHelpNorACommandInTheServicesContainerNamesThem() {
     assertThat(remarksAfter("report", "--help")).isEmpty();
     assertThat(remarksAfter("doctor")).isEmpty();
+    assertThat(remarksAfter("pause", "--all")).isEmpty();
   }
 }

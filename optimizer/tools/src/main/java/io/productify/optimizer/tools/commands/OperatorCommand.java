@@ -40,6 +40,12 @@ public abstract class OperatorCommand extends Tool {
   /** Returns the command to give; empty to list those in force. */
   abstract Optional<ObjectNode> body();
 
+  /** The manual runs it in the optimizer's container. */
+  @Override
+  protected final boolean takesTheServicesEnvironment() {
+    return true;
+  }
+
   @Override
   protected final int run() {
     RemoteOptimizer optimizer = new RemoteOptimizer(url);
