@@ -2,6 +2,7 @@ package io.productify.optimizer.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.productify.optimizer.tools.commands.Commands;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Set;
@@ -12,7 +13,10 @@ class ToolTest {
 
   private static String remarksAfter(String... arguments) {
     StringWriter err = new StringWriter();
-    CommandLine commands = Outcome.commandLine().setErr(new PrintWriter(err, true));
+    CommandLine commands =
+        Outcome.commandLine()
+            .addSubcommand(new Commands.Pause())
+            .setErr(new PrintWriter(err, true));
     Tool.nameUnusedVariables(
         commands.parseArgs(arguments), Set.of("OPTIMIZER_TLS_KEY_FILE", "PATH"));
     return err.toString();

@@ -77,7 +77,7 @@ record ModelNeed(
    * The target utilization has the room for a rise, so the headroom rule that serves is often one
    * that only follows the newest load. A model server starts too slowly to catch up with a daily
    * rise that way. So it is requested for the forecast, early enough for the lag of the mean load,
-   * and to fill its prefix cache.
+   * and to fill its prefix cache. Until then it also computes what that cache would hold.
    */
   @Override
   public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
@@ -86,7 +86,10 @@ record ModelNeed(
             / tokens.grid().stepSeconds();
     int last = forecast.horizonSteps() - 1;
     IntToDoubleFunction coming =
-        step -> Math.max(forecast.median(step), forecast.median(Math.min(last, step + ahead)));
+        step -> {
+          double rise = forecast.median(Math.min(last, step + ahead)) - forecast.median(step);
+          return forecast.median(step) + (1 + hitRate) * Math.max(0, rise);
+        };
     double reserve = reserve(headroom.slo());
     Headroom needed =
         headroom

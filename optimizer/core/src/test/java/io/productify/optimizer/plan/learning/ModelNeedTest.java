@@ -100,11 +100,15 @@ class ModelNeedTest {
 
   /** The mean load lags by two minutes, and a cache that always hits is filled in fifteen. */
   @ParameterizedTest
-  @CsvSource({"0, 28", "0.2, 25", "0.8, 16"})
-  void aForecastRiseIsCoveredEarlyEnoughToFillThePrefixCache(double hitRate, int firstStep) {
+  @CsvSource({"0, 28, 10", "0.2, 25, 12", "0.8, 16, 17"})
+  void aForecastRiseIsCoveredEarlyAndWithRoomToFillThePrefixCache(
+      double hitRate, int firstStep, int whileCold) {
     Forecast rise = headroom(step -> step < 30 ? 2 : 10, 1).forecast();
 
     assertThat(counts(headroom(step -> 2, 1), rise, hitRate, 2))
-        .isEqualTo(IntStream.range(0, STEPS).map(step -> step < firstStep ? 2 : 10).toArray());
+        .isEqualTo(
+            IntStream.range(0, STEPS)
+                .map(step -> step < firstStep ? 2 : step < 30 ? whileCold : 10)
+                .toArray());
   }
 }
