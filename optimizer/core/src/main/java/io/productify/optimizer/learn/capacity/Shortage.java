@@ -186,8 +186,9 @@ record Shortage(
   }
 
   /**
-   * A collapse leaves long queues, whose share of the requests falls only with the count. If a
-   * probe has caused it, the first round grows from the count of the plans, and not from the step.
+   * After a collapse, the old replicas keep long queues, and only more replicas take requests away
+   * from them. So if a scale-down test has caused it, the first round multiplies the planned count,
+   * and not the lower count of that test.
    */
   Shortage afterOwnLosses(Sample sample, int planned, Conditions conditions) {
     return Trial.mostFail(sample.failedShare()) && sample.replicas() <= first.replicas()

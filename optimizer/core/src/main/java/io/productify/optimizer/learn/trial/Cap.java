@@ -4,11 +4,11 @@ import io.productify.optimizer.learn.Checkpoint;
 import java.time.Duration;
 
 /**
- * A rate of one replica that plans stay below for a time, because a higher one has done harm.
+ * A rate of one replica that plans stay below for a time, because a higher one has failed.
  *
- * <p>A harm that ends when replicas come has one of two causes: replicas serve less than before, or
- * a dependency has recovered at that moment. The counters cannot tell which, so the first harm
- * usually sets only a cap that ends by the clock.
+ * <p>An overload that ends when replicas come has one of two causes: replicas serve less than
+ * before, or a dependency has recovered at that moment. The counters cannot tell which, so the
+ * first overload usually sets only a cap that ends by the clock.
  */
 public record Cap(double rate, Backoff backoff) {
   public static final Cap NONE = new Cap(0, Backoff.NONE);

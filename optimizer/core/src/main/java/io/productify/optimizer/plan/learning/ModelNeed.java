@@ -77,7 +77,8 @@ record ModelNeed(
    * The target utilization has the room for a rise, so the headroom rule that serves is often one
    * that only follows the newest load. A model server starts too slowly to catch up with a daily
    * rise that way. So it is requested for the forecast, early enough for the lag of the mean load,
-   * and to fill its prefix cache. Until then it also computes what that cache would hold.
+   * and to fill its prefix cache. The rise counts for more, because cold replicas compute whole
+   * prompts.
    */
   @Override
   public Headroom room(Headroom headroom, Forecast forecast, Fleet fleet) {
