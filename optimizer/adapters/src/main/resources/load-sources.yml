@@ -380,6 +380,7 @@ vllm:
       model:
         prompt_tokens: vllm:prompt_tokens_by_source_total{source="local_compute"}
         cached_tokens: vllm:prompt_tokens_by_source_total{source="local_cache_hit"}
+        transferred_tokens: vllm:prompt_tokens_by_source_total{source="external_kv_transfer"}
         generated_tokens: vllm:generation_tokens_total
         token_time: vllm:inter_token_latency_seconds
         waiting: vllm:num_requests_waiting

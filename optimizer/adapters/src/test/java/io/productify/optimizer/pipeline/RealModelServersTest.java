@@ -113,6 +113,16 @@ class RealModelServersTest {
       vllm(series, "model_name=split,engine=0,instance=p" + i, 0);
       series.gauge(
           "vllm:nixl_xfer_time_seconds_count{model_name=split,instance=p%d}".formatted(i), 0);
+      String pod = ",engine=0,pod=%s-6d4f8b7c9d-bbbb" + (i + 4) + ",instance=%1$s" + i;
+      for (String model : List.of("decode", "prefill", "beside-pools")) {
+        String prefill = model.equals("prefill") ? "chat" : "prefill";
+        String decode = model.equals("decode") ? "chat" : "decode";
+        vllm(series, "model_name=" + model + pod.formatted(prefill), 0, 2, 0);
+        vllm(series, "model_name=" + model + pod.formatted(decode), 0, 500, 2000);
+      }
+      vllm(series, "model_name=beside-pools" + pod.formatted("chat"), 0);
+      vllm(series, "model_name=offloaded,engine=0,instance=o" + i, 0, 500, 2000);
+      vllm(series, "model_name=classifier,engine=0,instance=c" + i, 0, 2, 2000);
       vllm(series, "model_name=hung,engine=0,instance=h" + i, 0);
       vllm(series, "model_name=restarted,engine=0,instance=x" + i, 0);
       firstTokens(series, "vllm:", "model_name=bare,instance=i" + i, "2.5", 2);
@@ -151,6 +161,11 @@ class RealModelServersTest {
   }
 
   private static void vllm(RemoteWrite series, String labels, double rejected) {
+    vllm(series, labels, rejected, 500, 0);
+  }
+
+  private static void vllm(
+      RemoteWrite series, String labels, double rejected, double generated, double transferred) {
     int hits = labels.endsWith("instance=new") ? 0 : 7000;
     int tokensOfAStep = labels.contains("drafted") ? 4 : 1;
     firstTokens(series, "vllm:", labels, "2.5", 2);
@@ -160,7 +175,10 @@ class RealModelServersTest {
             9000 - hits)
         .counter(
             "vllm:prompt_tokens_by_source_total{source=local_cache_hit,%s}".formatted(labels), hits)
-        .counter("vllm:generation_tokens_total{%s}".formatted(labels), 500)
+        .counter(
+            "vllm:prompt_tokens_by_source_total{source=external_kv_transfer,%s}".formatted(labels),
+            transferred)
+        .counter("vllm:generation_tokens_total{%s}".formatted(labels), generated)
         .counter("vllm:admission_rejections_total{%s}".formatted(labels), rejected)
         .histogram(
             "vllm:inter_token_latency_seconds{%s}".formatted(labels),
@@ -231,7 +249,9 @@ class RealModelServersTest {
         new Identity(
             "chat",
             "",
-            load.matches("vllm:(shared|relabelled|collected|pushed)") ? "deployment" : "",
+            load.matches("vllm:(shared|relabelled|collected|pushed|decode|prefill|beside-pools)")
+                ? "deployment"
+                : "",
             Optional.of(NamedLoad.parse(load, "")),
             List.of()),
         "");
@@ -244,6 +264,8 @@ class RealModelServersTest {
     "vllm:relabelled, 2.5",
     "vllm:collected, 2.5",
     "vllm:pushed, 2.5",
+    "vllm:beside-pools, 2.5",
+    "vllm:offloaded, 2.5",
     "vllm:drafted, 2.5",
     "vllm:adapters, 2.5",
     "vllm:restarted, 2.5",
@@ -353,15 +375,16 @@ class RealModelServersTest {
         .contains("10000 tokens/s", "no first token is timed");
   }
 
-  @Test
-  void separatePoolsGetNoPlanAndAreNotOfferedAsALoad() {
-    assertThatThrownBy(() -> plan("vllm:split", Map.of()))
+  @ParameterizedTest
+  @ValueSource(strings = {"vllm:split", "vllm:prefill", "vllm:decode"})
+  void separatePoolsGetNoPlanAndAreNotOfferedAsALoad(String load) {
+    assertThatThrownBy(() -> plan(load, Map.of()))
         .hasMessageContaining("separate prefill and decode pools are not supported");
     try (PrometheusFleet fleet = fleet()) {
       assertThat(fleet.loads(Pipelines.NOW))
           .extracting(each -> each.load().text())
-          .contains("vllm:chat", "sglang:renamed")
-          .doesNotContain("vllm:split");
+          .contains("vllm:chat", "vllm:offloaded", "vllm:classifier", "sglang:renamed")
+          .doesNotContain(load);
     }
   }
 

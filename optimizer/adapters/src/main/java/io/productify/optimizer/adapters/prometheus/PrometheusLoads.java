@@ -12,6 +12,7 @@ import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.promql.RateSpans;
 import io.productify.optimizer.adapters.prometheus.promql.ScrapeTargets;
 import io.productify.optimizer.adapters.prometheus.queries.FlushPeriod;
+import io.productify.optimizer.adapters.prometheus.queries.ModelQueries;
 import io.productify.optimizer.adapters.prometheus.queries.QueueExpressions;
 import io.productify.optimizer.adapters.prometheus.queries.RhythmQueries;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
@@ -22,7 +23,6 @@ import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LabelMatcher;
 import io.productify.optimizer.load.source.LoadSource;
 import io.productify.optimizer.load.source.LoadSource.Convention;
-import io.productify.optimizer.load.source.ModelSeries;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.load.source.Naming;
 import io.productify.optimizer.load.source.QueueSeries;
@@ -236,8 +236,8 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
     return convention
         .queue()
         .flatMap(QueueSeries::stream)
-        .or(() -> convention.model().flatMap(ModelSeries::split))
         .map(PromQl::selector)
+        .or(() -> ModelQueries.inPools(convention, settings.configured(), new Grouping(labels)))
         .map(others -> "(%s) unless on %s %s".formatted(all, PromQl.labels(labels), others))
         .orElse(all);
   }

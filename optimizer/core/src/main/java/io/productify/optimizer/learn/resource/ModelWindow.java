@@ -73,9 +73,9 @@ public final class ModelWindow {
     this.firstTokens = column(window, Series.FIRST_TOKENS);
     this.firstTokenTime = column(window, Series.RESPONSE_TIME);
     this.waiting = column(window, Series.WAITING_REQUESTS);
-    this.rejected = column(window, Series.REJECTED_REQUESTS);
-    this.growth = column(window, Series.QUEUE_GROWTH);
-    this.hung = column(window, Series.HUNG_REQUESTS);
+    this.rejected = orZero(window, Series.REJECTED_REQUESTS);
+    this.growth = orZero(window, Series.QUEUE_GROWTH);
+    this.hung = orZero(window, Series.HUNG_REQUESTS);
     this.replicas = column(window, Series.READY_REPLICAS);
     this.cached = column(window, Series.CACHED_TOKENS);
     this.warmHitRate = column(window, Series.WARM_HIT_RATE);
@@ -116,6 +116,11 @@ public final class ModelWindow {
 
   private static double[] column(MetricsWindow window, Series series) {
     return window.column(series).orElseGet(window.grid()::missing);
+  }
+
+  /** These series have no value while nothing of their kind happens. */
+  private static double[] orZero(MetricsWindow window, Series series) {
+    return Arrays.stream(column(window, series)).map(v -> Double.isNaN(v) ? 0 : v).toArray();
   }
 
   /**
@@ -240,16 +245,12 @@ public final class ModelWindow {
 
   /** Returns the open requests of the servers that hang. */
   public double hung() {
-    return hung(newest());
-  }
-
-  private double hung(int i) {
-    return hung[i] > 0 ? hung[i] : 0;
+    return hung[newest()];
   }
 
   /** Returns the requests per second that fail at servers that hang, in the last seconds. */
   public double lostToHangsWithin(int seconds) {
-    return meanWithin(seconds, i -> hung(i) / HUNG_SECONDS);
+    return meanWithin(seconds, i -> hung[i] / HUNG_SECONDS);
   }
 
   /** Returns the number of servers; {@code NaN} if it has changed within the last seconds. */
@@ -261,7 +262,7 @@ public final class ModelWindow {
 
   /** Tells whether there was a backlog, also at a server that hangs, in the last seconds. */
   public boolean hadBacklog(int seconds) {
-    return after(grid.endEpochSecond() - seconds).anyMatch(i -> hasBacklog(i) || hung(i) > 0);
+    return after(grid.endEpochSecond() - seconds).anyMatch(i -> hasBacklog(i) || hung[i] > 0);
   }
 
   public double waiting() {
@@ -289,17 +290,13 @@ public final class ModelWindow {
 
   private double work(int i, double answered) {
     double warm = tokens[i] - ofColdCaches(i);
-    double arriving = answered + growth(i) + turnedAway(i);
+    double arriving = answered + growth[i] + turnedAway(i);
     return firstTokens[i] > 0 ? warm * arriving / firstTokens[i] : warm;
   }
 
   /** Returns the share of the prompt tokens that warm prefix caches hold; 0 if it is not known. */
   public double warmHitRate() {
     return Arrays.stream(warmHitRate).filter(Double::isFinite).average().orElse(0);
-  }
-
-  private double growth(int i) {
-    return Double.isNaN(growth[i]) ? 0 : growth[i];
   }
 
   /**
@@ -313,12 +310,12 @@ public final class ModelWindow {
             ? IntStream.rangeClosed(Math.max(0, i - 2 * GROWTH_SECONDS / grid.stepSeconds()), i)
                 .mapToDouble(j ->
                     hasBacklog(j)
-                        ? waiting[j] / firstTokenTime[j] - firstTokens[j] - Math.abs(growth(j))
+                        ? waiting[j] / firstTokenTime[j] - firstTokens[j] - Math.abs(growth[j])
                         : 0)
                 .min()
                 .orElseThrow()
             : 0;
-    return (rejected[i] > 0 ? rejected[i] : 0) + (gaveUp > 0 ? gaveUp : 0);
+    return rejected[i] + (gaveUp > 0 ? gaveUp : 0);
   }
 
   /** Returns the requests per second that were rejected or given up in the last seconds. */

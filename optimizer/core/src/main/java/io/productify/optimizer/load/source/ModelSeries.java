@@ -8,6 +8,7 @@ import java.util.Optional;
  *
  * @param prompt counter of the prompt tokens that were computed, without the cached ones
  * @param cached counter of the prompt tokens that the prefix cache had
+ * @param transferred counter of the prompt tokens that came from outside the server
  * @param generated counter of the generated tokens
  * @param tokenTime histogram of the seconds between two tokens, without {@code _sum} or {@code
  *     _count}
@@ -22,6 +23,7 @@ import java.util.Optional;
 public record ModelSeries(
     Selector prompt,
     Optional<Selector> cached,
+    Optional<Selector> transferred,
     Selector generated,
     Selector tokenTime,
     Selector waiting,

@@ -6,6 +6,8 @@ import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.promql.ScrapeTargets;
 import io.productify.optimizer.load.MetricsWindow;
 import io.productify.optimizer.load.Series;
+import io.productify.optimizer.load.source.LabelMatcher;
+import io.productify.optimizer.load.source.LoadSource.Convention;
 import io.productify.optimizer.load.source.ModelSeries;
 import io.productify.optimizer.load.source.Selector;
 import java.math.BigDecimal;
@@ -15,15 +17,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** The queries for the tokens and the batches of model servers, and their reading. */
 public record ModelQueries(SourceQueries load) {
 
+  private static final String SERVER = PromQl.labels(ScrapeTargets.TARGET_LABELS);
+
   /** Returns those of a load; empty unless its source is a model server. */
   public static Optional<ModelQueries> of(LoadQueries load) {
-    return load instanceof SourceQueries queries && queries.source().model().isPresent()
-        ? Optional.of(new ModelQueries(queries))
-        : Optional.empty();
+    return load.ofSource().filter(own -> own.source().model().isPresent()).map(ModelQueries::new);
   }
 
   /** Returns the computed tokens per second, which are the load. */
@@ -46,7 +49,7 @@ public record ModelQueries(SourceQueries load) {
     return "(%s%s) * (clamp_min(%s / (%s > 0), 1) or vector(1))"
         .formatted(
             tokens(span),
-            ofColdCaches(span).map(" - (%s > 0 or vector(0))"::formatted).orElse(""),
+            ofColdCaches(span).orElse(""),
             sum(each -> arrivals(each, span)),
             firstTokenRate(span));
   }
@@ -58,14 +61,12 @@ public record ModelQueries(SourceQueries load) {
    * low. A quotient of sums would take one full replica for all of them.
    */
   private String arrivals(SourceSeries each, int span) {
+    Function<Selector, String> mean =
+        gauge -> ofServers(each, "avg_over_time(%s[%ds])".formatted(selector(each, gauge), span));
     return "%s * clamp_min(%s / (1 + %s), 1)"
         .formatted(
             rate(each, each.convention().requests(), span),
-            waitingForASlot(
-                each,
-                gauge ->
-                    ofServers(
-                        each, "avg_over_time(%s[%ds])".formatted(selector(each, gauge), span))),
+            waitingForASlot(each, mean),
             rate(each, allFirstTokenSeconds(each), span));
   }
 
@@ -74,11 +75,11 @@ public record ModelQueries(SourceQueries load) {
   }
 
   private Optional<String> ofColdCaches(int span) {
+    String computed = rate(ModelSeries::prompt, span);
     return cachedTokens(span)
         .map(cached ->
-            "%1$s * (%2$s + %3$s) - %3$s"
-                .formatted(
-                    warmHitRate(span).orElseThrow(), rate(ModelSeries::prompt, span), cached));
+            " - (%1$s * (%2$s + %3$s) - %3$s > 0 or vector(0))"
+                .formatted(warmHitRate(span).orElseThrow(), computed, cached));
   }
 
   private Optional<String> cachedTokens(int span) {
@@ -86,22 +87,15 @@ public record ModelQueries(SourceQueries load) {
   }
 
   private Optional<String> warmHitRate(int span) {
-    return ofWarmReplicas(ModelSeries::cached, span)
+    return load.sum(each -> model(each).cached().map(cached -> ofWarm(each, cached, span)))
         .map(cached ->
             "%1$s / (%1$s + %2$s)"
-                .formatted(
-                    cached,
-                    ofWarmReplicas(model -> Optional.of(model.prompt()), span).orElseThrow()));
+                .formatted(cached, sum(each -> ofWarm(each, model(each).prompt(), span))));
   }
 
-  private Optional<String> ofWarmReplicas(
-      Function<ModelSeries, Optional<Selector>> counter, int span) {
-    return load.sum(each ->
-        counter.apply(model(each)).map(found -> rate(each, found, span) + " and " + warm(each)));
-  }
-
-  private static String warm(SourceSeries each) {
-    return earlier(each, model(each).running(), ModelSeries.WARM_UP_SECONDS);
+  private String ofWarm(SourceSeries each, Selector counter, int span) {
+    String warm = earlier(each, model(each).running(), ModelSeries.WARM_UP_SECONDS);
+    return rate(each, counter, span) + " and " + warm;
   }
 
   /**
@@ -133,12 +127,8 @@ public record ModelQueries(SourceQueries load) {
   /** Returns the queries of each point of a window, by their names. */
   public Map<String, String> points() {
     Map<String, String> named = new LinkedHashMap<>();
-    columns().forEach((series, query) -> named.put(name(series), query));
+    columns().forEach((series, query) -> named.put("model " + series, query));
     return named;
-  }
-
-  private static String name(Series series) {
-    return "model " + series;
   }
 
   private Map<Series, String> columns() {
@@ -168,17 +158,52 @@ public record ModelQueries(SourceQueries load) {
             + ModelSeries.GROWTH_SECONDS);
     queries.put(
         Series.HUNG_REQUESTS, sum(each -> hung(each, Math.max(span, ModelSeries.HUNG_SECONDS))));
-    load.sum(each -> model(each).split().map(series -> gauge(each, series) + " >= bool 0"))
-        .ifPresent(query -> queries.put(Series.SPLIT_SERVERS, query));
+    load.sum(ModelQueries::inPools).ifPresent(query -> queries.put(Series.SPLIT_SERVERS, query));
     queries.put(Series.MOST_RUNNING, grouping.aggregate("max", load.first(ModelQueries::slots)));
     queries.put(Series.ENGINES, sum(each -> engines(each, model(each).running())));
     load.sum(each -> model(each).rejected().map(counter -> rejected(each, counter, span)))
         .ifPresent(query -> queries.put(Series.REJECTED_REQUESTS, query));
     cachedTokens(span).ifPresent(query -> queries.put(Series.CACHED_TOKENS, query));
     warmHitRate(span).ifPresent(query -> queries.put(Series.WARM_HIT_RATE, query));
-    load.sum(each -> model(each).cache().map(cache -> meanOfEngines(each, cache)))
+    load.sum(each ->
+            model(each).cache().map(cache -> gauge(each, cache) + " / " + engines(each, cache)))
         .ifPresent(query -> queries.put(Series.USED_CACHE, query));
     return queries;
+  }
+
+  /** The other pool is another workload, so the pods of all are looked at. */
+  private static Optional<String> inPools(SourceSeries each) {
+    List<LabelMatcher> anyPod =
+        each.matchers().stream().filter(one -> !one.label().contains("pod")).toList();
+    return inPools(each.convention(), anyPod, each.grouping())
+        .map(all -> "%s and on %s %s".formatted(engines(each, model(each).running()), SERVER, all));
+  }
+
+  /**
+   * Returns the servers of separate prefill and decode pools. With any connector, the first stop
+   * after one token, and the others get their prompts from outside. Either alone is a classifier or
+   * an external cache. The totals since their start also show that at night.
+   */
+  public static Optional<String> inPools(
+      Convention convention, List<LabelMatcher> matchers, Grouping models) {
+    if (!(convention.model().orElse(null) instanceof ModelSeries model)) {
+      return Optional.empty();
+    }
+    Function<Selector, String> of = series -> PromQl.selector(series.where(matchers));
+    String prefill =
+        "(%s < 1.5 * (%s > 100))"
+            .formatted(of.apply(model.generated()), of.apply(convention.requests()));
+    String server = models.on(ScrapeTargets.TARGET_LABELS);
+    Optional<String> byTokens =
+        model
+            .transferred()
+            .map(tokens -> "(%s > 0 unless %s %s)".formatted(of.apply(tokens), server, prefill))
+            .map(decode ->
+                "%1$s and %3$s %2$s or %2$s and %3$s %1$s"
+                    .formatted(prefill, decode, models.on(List.of())));
+    return Stream.concat(model.split().map(of).stream(), byTokens.stream())
+        .reduce("%s or %s"::formatted)
+        .map("(%s)"::formatted);
   }
 
   private static String waitingForASlot(SourceSeries each, int secondsAgo) {
@@ -213,17 +238,12 @@ public record ModelQueries(SourceQueries load) {
     return "0 * %s + on %s group_left () %s"
         .formatted(
             gauge(each, model(each).running()),
-            PromQl.labels(ScrapeTargets.TARGET_LABELS),
+            SERVER,
             each.targets().ratesBy(List.of(), load.rates().of(counter, span)));
   }
 
   private static ModelSeries model(SourceSeries each) {
     return each.convention().model().orElseThrow();
-  }
-
-  /** Each engine of a replica has a cache of its own. */
-  private static String meanOfEngines(SourceSeries each, Selector gauge) {
-    return gauge(each, gauge) + " / " + engines(each, gauge);
   }
 
   private static String engines(SourceSeries each, Selector gauge) {
@@ -269,7 +289,7 @@ public record ModelQueries(SourceQueries load) {
   public ScrapedLoad addTo(ScrapedLoad read, PrometheusAnswer answer) {
     MetricsWindow window = read.window();
     for (Series series : columns().keySet()) {
-      window = window.with(series, answer.sum(name(series), read.grid()));
+      window = window.with(series, answer.sum("model " + series, read.grid()));
     }
     return new ScrapedLoad(window, read.reporters());
   }

@@ -60,6 +60,7 @@ public final class LoadSourceFile {
       List.of(
           "prompt_tokens",
           "cached_tokens",
+          "transferred_tokens",
           "generated_tokens",
           "token_time",
           "waiting",
@@ -222,6 +223,7 @@ public final class LoadSourceFile {
     return new ModelSeries(
         fields.one("prompt_tokens", series),
         fields.optional("cached_tokens", series),
+        fields.optional("transferred_tokens", series),
         fields.one("generated_tokens", series),
         fields.one("token_time", series),
         fields.one("waiting", series),
