@@ -13,7 +13,10 @@ import io.productify.e2e.parts.Scene;
 import io.productify.e2e.process.Await;
 import io.productify.e2e.process.ChildProcess;
 import io.productify.e2e.process.Unchecked;
+import java.io.IOException;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -82,6 +85,22 @@ class OperatorCommandsTest {
     }
   }
 
+  @Test
+  void nothingIsScaledDownUntilTheStoredCommandsAreRead() throws IOException {
+    try (Scene scene = new Scene(Parts.fromSystemProperties(), "commands-unread")) {
+      Path inPlaceOfTheFolder = scene.write("data", "");
+      Map<String, String> settings = new HashMap<>(new PlayedClock(scene, START).settings(STEP));
+      settings.put("OPTIMIZER_DECISIONS_URL", "jdbc:sqlite:" + scene.path("data/decisions.db"));
+      OptimizerService optimizer = OptimizerService.start(scene, TOKEN, settings);
+
+      assertThat(count(optimizer, "shop")).isEqualTo(40);
+      assertThat(optimizer.ask("/commands").toString()).contains("read its database");
+
+      Files.delete(inPlaceOfTheFolder);
+      Await.until("the end of the pause", () -> count(optimizer, "shop") < 40);
+    }
+  }
+
   private static void refusesMistakes(OptimizerService optimizer) {
     assertThat(optimizer.command("pause", "shop", "--until=2026-01-15"))
         .satisfies(ended -> assertThat(ended.code()).isEqualTo(2))
@@ -129,6 +148,14 @@ class OperatorCommandsTest {
     assertThat(Http.json(optimizer.address() + "/commands", READER).path("read_only").asBoolean())
         .isTrue();
     assertThat(post(optimizer, "/optimize?dry_run=true", READER, request).statusCode())
+        .isEqualTo(200);
+    String byQuery = request.replace("\"task\"", "'load': 'query', 'query': 'sum(up)', 'task'");
+    assertThat(post(optimizer, "/optimize?dry_run=true", READER, byQuery).statusCode())
+        .isEqualTo(403);
+    assertThat(
+            post(optimizer, "/optimize", TOKEN, byQuery.replace("shop@nomad", "mail")).statusCode())
+        .isEqualTo(200);
+    assertThat(post(optimizer, "/optimize?dry_run=true", READER, byQuery).statusCode())
         .isEqualTo(200);
     for (String path :
         List.of(

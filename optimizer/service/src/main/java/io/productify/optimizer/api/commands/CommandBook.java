@@ -16,6 +16,7 @@ import io.productify.optimizer.view.decisions.DecisionLog;
 import io.productify.optimizer.view.decisions.LogUnavailableException;
 import io.productify.optimizer.view.serving.ServingState;
 import io.productify.optimizer.view.serving.ServingStates;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ public final class CommandBook {
   private final Committer committer;
   private final ServingStates served;
   private final Supplier<DecisionStamp> stamps;
-  private volatile Commands inForce = Commands.NONE;
+  private volatile Commands inForce;
   private boolean wasRead;
 
   /** The two parts of the database that commands need. */
@@ -50,6 +51,14 @@ public final class CommandBook {
     this.committer = committer;
     this.served = served;
     this.stamps = stamps;
+    this.inForce = database.isPresent() ? whileUnread(stamps.get().now()) : Commands.NONE;
+  }
+
+  /** A stored command may forbid a scale-down, so none happens until they are read. */
+  private static Commands whileUnread(Instant now) {
+    String cause = "the optimizer has not been able to read its database since its start";
+    return Commands.NONE.with(
+        new Command(Kind.PAUSE, Scope.ALL, Command.Direction.DOWN, now, Instant.MAX, cause));
   }
 
   /** Returns the commands; some may have reached their end. */

@@ -1,14 +1,20 @@
 package io.productify.optimizer.api.plan;
 
 import io.productify.control.NearestName;
+import io.productify.optimizer.api.guard.ApiException;
 import io.productify.optimizer.api.guard.Outcomes;
+import io.productify.optimizer.api.guard.RequestGuard;
 import io.productify.optimizer.api.input.QueryParameters;
 import io.productify.optimizer.load.MetricsSource;
+import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.pipeline.Decision;
+import io.productify.optimizer.pipeline.ErrorCode;
 import io.productify.optimizer.pipeline.nodes.NodeDemand;
 import io.productify.optimizer.plan.request.PlanRequest;
 import io.productify.optimizer.view.Excerpt;
+import io.productify.optimizer.view.serving.ServingStates;
 import io.smallrye.mutiny.Uni;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -16,6 +22,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.UriInfo;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.enums.ParameterIn;
 import org.eclipse.microprofile.openapi.annotations.enums.SchemaType;
@@ -42,13 +49,16 @@ public final class OptimizeResource {
   private final Outcomes outcomes;
   private final NodeDemand nodes;
   private final MetricsSource source;
+  private final ServingStates served;
 
   OptimizeResource(
       PlanRequestReader reader,
       Planner planner,
       Outcomes outcomes,
       NodeDemand nodes,
-      MetricsSource source) {
+      MetricsSource source,
+      ServingStates served) {
+    this.served = served;
     this.source = source;
     this.nodes = nodes;
     this.reader = reader;
@@ -105,7 +115,11 @@ public final class OptimizeResource {
           "The counts to serve, one for each step. While a command forbids scale-ups, a wrong"
               + " policy gets the current count in place of 422.")
   public Uni<RestResponse<OptimizeResponse>> optimize(
-      byte[] body, @Context UriInfo asked, @Context HttpHeaders headers) {
+      byte[] body,
+      @Context UriInfo asked,
+      @Context HttpHeaders headers,
+      @Context RoutingContext routing) {
+    boolean readOnly = RequestGuard.isReadOnly(routing);
     long arrivedNanos = planner.nanoTime();
     boolean tokenInHeader = headers.getHeaderString(HttpHeaders.AUTHORIZATION) != null;
     QueryParameters given = new QueryParameters(asked.getQueryParameters());
@@ -121,6 +135,7 @@ public final class OptimizeResource {
     given.requireValid();
     return planner
         .inTime(reader.planRequest(body, tokenInHeader, dryRun))
+        .invoke(request -> requireKnownQuery(request, readOnly))
         .chain(request -> plan(request, arrivedNanos))
         .map(decision ->
             OptimizeResponse.of(
@@ -131,6 +146,17 @@ public final class OptimizeResource {
         .onFailure(RefusedUnderACommand.class)
         .recoverWithItem(RefusedUnderACommand::response)
         .map(response -> respond(response, tokenInHeader));
+  }
+
+  /** A query can read all of Prometheus, so the read-only token may only repeat a caller's. */
+  private void requireKnownQuery(PlanRequest request, boolean readOnly) {
+    Optional<NamedLoad> query = request.target().identity().load().filter(NamedLoad::isQuery);
+    if (readOnly
+        && query.isPresent()
+        && served.states().stream()
+            .noneMatch(state -> state.target().identity().load().equals(query))) {
+      throw ApiException.of(ErrorCode.FORBIDDEN);
+    }
   }
 
   private Uni<Decision> plan(PlanRequest request, long arrivedNanos) {
