@@ -46,6 +46,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -150,10 +152,24 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
     for (int from = 0; from < grid.length(); from += POINTS_PER_QUERY) {
       TimeGrid part = grid.part(from, Math.min(grid.length(), from + POINTS_PER_QUERY));
       Load assumed = Load.assumed(settings, target);
-      Load load = target.isCpu() ? assumed : awaited(rhythms.within(client, assumed, part));
+      Load load = target.isCpu() ? assumed : awaited(rhythms.within(client, assumed, part)).load();
       parts.add(readOrSplit(load, queries, part));
     }
     return UsageHistory.joined(grid, parts);
+  }
+
+  /** If the store cannot answer for all loads at once, each is read alone. */
+  @Override
+  public Function<FoundLoad, double[]> rates(TimeGrid grid) {
+    LoadOverview overview = LoadOverview.ofRates(new PrometheusLoads(client, settings), grid);
+    return load -> overview.of(load).orElseGet(() -> FleetSource.super.rates(grid).apply(load));
+  }
+
+  @Override
+  public Predicate<FoundLoad> withOwnReplicas(TimeGrid period) {
+    LoadOverview overview = LoadOverview.ofReplicas(new PrometheusLoads(client, settings), period);
+    return load ->
+        overview.of(load).map(counts -> Arrays.stream(counts).anyMatch(n -> n > 1)).orElse(true);
   }
 
   @Override

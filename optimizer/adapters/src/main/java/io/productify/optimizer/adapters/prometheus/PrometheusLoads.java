@@ -61,6 +61,9 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
 
   private static final String INSTANCE = "instance";
 
+  /** An answer about thousands of loads has at most so many points of each. */
+  private static final int PART_POINTS = 50;
+
   /** These proxies may run in the pods whose requests they count. */
   private static final Set<String> SIDECARS = Set.of("istio", "envoy");
 
@@ -69,7 +72,7 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   private final QueryApi client;
 
   /** A name, and the values of its scope labels. */
-  private record Key(String name, List<LabelMatcher> scope) {
+  record Key(String name, List<LabelMatcher> scope) {
     /** Returns the labels in which some loads of its name differ from it. */
     List<LabelMatcher> apartFrom(List<Key> namesakes) {
       return scope.stream()
@@ -119,6 +122,38 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
             .reversed()
             .thenComparing(load -> load.load().text() + load.matchers()));
     return found;
+  }
+
+  List<Convention> conventions(String source) {
+    return settings
+        .sources()
+        .named(source)
+        .map(LoadSource::conventions)
+        .orElse(List.of(ofDefaultSeries()));
+  }
+
+  /** Waits for a query about all loads of a convention, and returns the answer of each. */
+  Map<Key, PrometheusAnswer> range(Convention convention, String query, TimeGrid grid) {
+    return byKey(
+        convention,
+        client
+            .rangeInParts(List.of(convention.requests().metric()), query, grid, PART_POINTS)
+            .invoke(PrometheusAnswer::requireWhole));
+  }
+
+  /** Returns the query of the replicas of each load; empty if its series tell none. */
+  Optional<String> replicasQuery(String source, Convention convention) {
+    Grouping loads = new Grouping(grouping(convention, client.dialect()));
+    String reporters = loads.by(PromQl.REPORTER_LABELS);
+    if (settings.sources().named(source).filter(known -> !known.perReplica()).isPresent()) {
+      return convention
+          .ready()
+          .map(gauge ->
+              loads.aggregate("max", "sum %s (%s)".formatted(reporters, PromQl.selector(gauge))));
+    }
+    Selector counter = convention.requests().where(settings.configured());
+    String counters = PromQl.classicOrNative(counter, client.dialect(), PromQl::selector);
+    return Optional.of(loads.aggregate("count", "count %s (%s)".formatted(reporters, counters)));
   }
 
   private Convention ofDefaultSeries() {
@@ -217,19 +252,28 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
     return rates;
   }
 
+  /** Returns the query of the rate of each load over a span. */
+  String rateQuery(Convention convention, int span) {
+    return rate(convention, new CounterRates(client.dialect(), assumed), span);
+  }
+
+  private String rate(Convention convention, CounterRates rates, int span) {
+    String each = rates.of(convention.requests().where(settings.configured()), span);
+    boolean repeated = convention.queue().filter(QueueSeries::isOffset).isPresent();
+    return ScrapeTargets.ANY.sumBy(
+        grouping(convention, rates.dialect()),
+        repeated ? QueueExpressions.onceOf(convention, each) : each);
+  }
+
   /** A queue is listed also if it is idle. A stream and a model in two pools get no plan. */
   private String rateQuery(Convention convention, CounterRates rates) {
-    Selector counter = convention.requests().where(settings.configured());
     List<String> labels = grouping(convention, rates.dialect());
-    boolean repeated = convention.queue().filter(QueueSeries::isOffset).isPresent();
     String rate =
-        Stream.of(SHORT_SECONDS, LONG_SECONDS)
-            .map(span -> rates.of(counter, span))
-            .map(each -> repeated ? QueueExpressions.onceOf(convention, each) : each)
-            .map(each -> ScrapeTargets.ANY.sumBy(labels, each))
-            .collect(Collectors.joining(" or "));
-    String queues = PromQl.selector(convention.presence().where(settings.configured()));
-    String all =
+        rate(convention, rates, SHORT_SECONDS) + " or " + rate(convention, rates, LONG_SECONDS);
+    List<LabelMatcher> all = settings.configured();
+    Grouping loads = new Grouping(labels);
+    String queues = PromQl.selector(convention.presence().where(all));
+    String listed =
         convention.queue().isEmpty()
             ? rate
             : "%s or 0 * count %s (%s)".formatted(rate, PromQl.by(labels), queues);
@@ -237,9 +281,9 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
         .queue()
         .flatMap(QueueSeries::stream)
         .map(PromQl::selector)
-        .or(() -> ModelQueries.inPools(convention, settings.configured(), new Grouping(labels)))
-        .map(others -> "(%s) unless on %s %s".formatted(all, PromQl.labels(labels), others))
-        .orElse(all);
+        .or(() -> convention.model().flatMap(_ -> ModelQueries.inPools(convention, all, loads)))
+        .map(others -> "(%s) unless on %s %s".formatted(listed, PromQl.labels(labels), others))
+        .orElse(listed);
   }
 
   /** The rhythm is only a remark, so a load is also listed if these queries fail. */

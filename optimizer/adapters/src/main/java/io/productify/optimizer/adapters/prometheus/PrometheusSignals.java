@@ -88,6 +88,10 @@ public final class PrometheusSignals
     this.conventions = new ConventionFinder(prometheus, app -> prometheus.series());
   }
 
+  BackgroundClient background() {
+    return background;
+  }
+
   @Override
   public Executor patience() {
     return background.patience();
@@ -179,8 +183,12 @@ public final class PrometheusSignals
         .run((slow, dialect) ->
             rhythms
                 .within(slow, Load.assumed(prometheus, target), grid)
-                .map(load -> asked.apply(new SignalQueries(prometheus, load, settings, dialect)))
-                .flatMap(queries -> history(slow, queries, grid)))
+                .flatMap(past ->
+                    history(
+                        slow,
+                        asked.apply(new SignalQueries(prometheus, past.load(), settings, dialect)),
+                        past.grid()))
+                .map(series -> onto(grid, series)))
         .onFailure()
         .invoke(
             failure -> log.warn("latencies", "latencies cannot be read: " + failure.getMessage()))
@@ -207,7 +215,7 @@ public final class PrometheusSignals
   }
 
   /** Sends one query after the other. */
-  private static Uni<UsageHistory> history(
+  private static Uni<Map<Usage, List<SampleSeries>>> history(
       QueryApi client, Map<Usage, String> asked, TimeGrid grid) {
     Map<Usage, List<SampleSeries>> series = new EnumMap<>(Usage.class);
     List<Uni<PrometheusAnswer>> answers = new ArrayList<>();
@@ -222,7 +230,7 @@ public final class PrometheusSignals
         .andCollectFailures()
         .onFailure()
         .transform(QueryFailure::joined)
-        .map(all -> onto(grid, series));
+        .replaceWith(series);
   }
 
   private static UsageHistory onto(TimeGrid grid, Map<Usage, List<SampleSeries>> series) {
@@ -230,7 +238,11 @@ public final class PrometheusSignals
     List<SampleSeries> buckets =
         Objects.requireNonNullElse(series.remove(Usage.LATENCY_BUCKETS), List.of());
     series.forEach((usage, parts) -> columns.put(usage, SampleSeries.sum(parts, grid)));
-    return new UsageHistory(grid, columns, SlowShareQueries.histograms(buckets, grid));
+    UsageHistory read = new UsageHistory(grid, columns, SlowShareQueries.histograms(buckets, grid));
+    return series.containsKey(Usage.REQUEST_RATE)
+        ? read.with(
+            Usage.REPLICA_RATE, i -> read.at(Usage.REQUEST_RATE, i) / read.at(Usage.RUNNING, i))
+        : read;
   }
 
   @Override

@@ -7,6 +7,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Port: the loads and workloads of an installation, and their past. Calls block, may come from
@@ -35,6 +37,16 @@ public interface FleetSource {
    * @param workload empty to count the replicas by the load's own series
    */
   UsageHistory history(FoundLoad load, Optional<Workload> workload, TimeGrid grid);
+
+  /** Returns a function that gives the rates of any load, without a query for each. */
+  default Function<FoundLoad, double[]> rates(TimeGrid grid) {
+    return load -> history(load, Optional.empty(), grid).points(UsageHistory.Usage.REQUEST_RATE);
+  }
+
+  /** Returns a test whether the own series of a load may count several replicas in a period. */
+  default Predicate<FoundLoad> withOwnReplicas(TimeGrid period) {
+    return _ -> true;
+  }
 
   /** Returns the sizes and the use of the containers in the hours that end at some points. */
   default Containers containers(Workload workload, TimeGrid hours) {

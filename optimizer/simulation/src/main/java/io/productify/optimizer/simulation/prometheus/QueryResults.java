@@ -111,6 +111,9 @@ record QueryResults(Scrapes scrapes) {
       case "outcome_complete" -> one(complete(query));
       case "outcome_replaced" -> one(replaced((int) query.number("offset (\\d+)s")));
       case "replica rate" -> one(at -> scrapes.rate(REQUESTS, at, span) / meanReplicas(at, span));
+      // The signal of this name is one of several joined queries.
+      case "request rate" ->
+          query.labelled() ? List.of() : one(at -> scrapes.rate(REQUESTS, at, span));
       case "running" -> one(at -> meanReplicas(at, span));
       case "failed share" -> one(at -> perRequest(FAILED, at, span));
       case "latency seconds" ->

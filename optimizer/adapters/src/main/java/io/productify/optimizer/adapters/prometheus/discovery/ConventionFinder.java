@@ -12,7 +12,6 @@ import io.productify.optimizer.load.ScalingTarget;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.Selector;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -28,8 +27,18 @@ import java.util.stream.Stream;
  */
 public final class ConventionFinder {
 
-  /** A window or a history is looked at every quarter of an hour. */
+  /** A window is looked at every quarter of an hour. */
   private static final int STEP_SECONDS = 900;
+
+  /** A history is looked at so often. Two weeks then have points at all times of the day. */
+  private static final int SEARCHED_POINTS = 97;
+
+  /**
+   * A load with the conventions of a history.
+   *
+   * @param grid the end of that history, before which the load has no series
+   */
+  public record Past(Load load, TimeGrid grid) {}
 
   /** The last sighting of a candidate, with its time. */
   private record Seen(ConventionSearch.Sighting sighting, long epochSecond) {}
@@ -152,31 +161,41 @@ public final class ConventionFinder {
   }
 
   /**
-   * Returns a load with the conventions of a history. The store evaluates dozens of selectors at
-   * each point, also where it has no samples, so a day or more is searched at each quarter of an
-   * hour. Only if that finds nothing, all samples between these points count.
+   * Returns a load with the conventions of a history, and the part of that in which it has series.
+   * The store evaluates dozens of selectors at each point, also where it has no samples. So only
+   * some points are searched, and all samples only before the first of them with series.
    */
-  static Uni<Load> within(QueryApi client, Load load, TimeGrid grid) {
+  static Uni<Past> within(QueryApi client, Load load, TimeGrid grid) {
     ConventionSearch search =
         load.queries(client.dialect()).ofSource().map(ConventionSearch::of).orElse(null);
     if (search == null) {
-      return Uni.createFrom().item(load);
+      return Uni.createFrom().item(new Past(load, grid));
     }
-    Duration length = Duration.ofSeconds(grid.endEpochSecond() - grid.startEpochSecond());
-    TimeGrid quarters = quarters(grid);
-    TimeGrid upToTheEnd = quarters.part(0, quarters.length() + 1);
-    return (grid.stepSeconds() >= STEP_SECONDS || length.toDays() == 0
-            ? inPast(client, search, grid, PromQl::selector)
-            : inPast(client, search, quarters, PromQl::selector)
-                .flatMap(used ->
-                    used.isEmpty()
-                        ? inPast(
-                            client,
-                            search,
-                            upToTheEnd,
-                            series -> PromQl.last(series, STEP_SECONDS, 0))
-                        : Uni.createFrom().item(used)))
-        .map(used -> load.with(search.narrowed(used), load.spans()));
+    int apart = Math.ceilDiv(grid.length(), SEARCHED_POINTS);
+    int steps = Math.ceilDiv(grid.length() - 1, apart);
+    int step = apart * grid.stepSeconds();
+    TimeGrid points = new TimeGrid(grid.endEpochSecond() - (long) steps * step, step, steps + 1);
+    return inPast(client, search, points, PromQl::selector)
+        .flatMap(seen -> {
+          int first = points.nearestIndex(since(seen, points));
+          return first == 0 || apart == 1
+              ? Uni.createFrom().item(seen)
+              : inPast(client, search, points.part(0, first + 1), one -> PromQl.last(one, step, 0))
+                  .map(earlier -> Stream.concat(seen.stream(), earlier.stream()).toList());
+        })
+        .map(used ->
+            new Past(
+                load.with(search.narrowed(used), load.spans()),
+                grid.part(
+                    Math.max(0, grid.nearestIndex(since(used, points) - step)), grid.length())));
+  }
+
+  /** Returns the first time with series; without any, the end of the grid. */
+  private static long since(List<ConventionSearch.Sighting> sightings, TimeGrid grid) {
+    return sightings.stream()
+        .mapToLong(ConventionSearch.Sighting::sinceEpochSecond)
+        .min()
+        .orElse(grid.endEpochSecond());
   }
 
   private static Uni<List<ConventionSearch.Sighting>> inPast(

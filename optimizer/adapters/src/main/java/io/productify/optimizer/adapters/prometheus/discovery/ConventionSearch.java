@@ -17,6 +17,7 @@ import io.productify.optimizer.load.source.LoadSource.Convention;
 import io.productify.optimizer.load.source.Naming;
 import io.productify.optimizer.load.source.Selector;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -61,8 +63,10 @@ public record ConventionSearch(SourceQueries load, List<SourceSeries> candidates
    * A candidate that a load uses.
    *
    * @param ways in which its series reach the store
+   * @param sinceEpochSecond the first point with its series
    */
-  public record Sighting(int candidate, Set<List<String>> ways, boolean nativeHistograms) {}
+  public record Sighting(
+      int candidate, Set<List<String>> ways, boolean nativeHistograms, long sinceEpochSecond) {}
 
   /**
    * If the policy selects by a status, the conventions with that label come first: the others would
@@ -161,7 +165,12 @@ public record ConventionSearch(SourceQueries load, List<SourceSeries> candidates
                       i,
                       ways(own.get(i)),
                       !load.dialect().nativeHistograms()
-                          || !histograms.get(i).get(member).series().isEmpty()))
+                          || !histograms.get(i).get(member).series().isEmpty(),
+                      (long)
+                          own.get(i).stream()
+                              .flatMapToDouble(one -> Arrays.stream(one.epochSeconds()))
+                              .min()
+                              .orElse(0)))
               .toList();
         })
         .toList();
@@ -210,8 +219,8 @@ public record ConventionSearch(SourceQueries load, List<SourceSeries> candidates
               .toList();
       if ((i == first
               || addUp(
-                  new Sighting(first, ways(series.get(first)), false),
-                  new Sighting(i, ways(series.get(i)), false)))
+                  new Sighting(first, ways(series.get(first)), false, 0),
+                  new Sighting(i, ways(series.get(i)), false, 0)))
           && counted.addAll(targets)) {
         used.add(i);
       }
@@ -246,7 +255,12 @@ public record ConventionSearch(SourceQueries load, List<SourceSeries> candidates
    */
   public SeriesSettings narrowed(Collection<Sighting> sightings) {
     List<Sighting> used =
-        sightings.stream().sorted(Comparator.comparingInt(Sighting::candidate)).toList();
+        List.copyOf(
+            sightings.stream()
+                .collect(
+                    Collectors.toMap(
+                        Sighting::candidate, one -> one, (one, _) -> one, TreeMap::new))
+                .values());
     LoadSource source = load.source();
     return load.settings()
         .with(

@@ -2,6 +2,7 @@ package io.productify.optimizer.adapters.prometheus.discovery;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.discovery.ConventionFinder.Past;
 import io.productify.optimizer.adapters.prometheus.promql.RateSpans;
 import io.productify.optimizer.adapters.prometheus.queries.FlushPeriod;
 import io.productify.optimizer.adapters.prometheus.queries.Load;
@@ -80,9 +81,10 @@ public final class Rhythms {
    * Returns a load with the conventions of a history, and with its rhythm. Unless plans have found
    * that, it is read at the end of the history or, if the load has no samples there, in its middle.
    */
-  public Uni<Load> within(QueryApi client, Load assumedLoad, TimeGrid history) {
+  public Uni<Past> within(QueryApi client, Load assumedLoad, TimeGrid history) {
     return ConventionFinder.within(client, assumedLoad, history)
-        .flatMap(load -> withRhythm(client, load, history));
+        .flatMap(past ->
+            withRhythm(client, past.load(), past.grid()).map(load -> new Past(load, past.grid())));
   }
 
   private Uni<Load> withRhythm(QueryApi client, Load load, TimeGrid history) {

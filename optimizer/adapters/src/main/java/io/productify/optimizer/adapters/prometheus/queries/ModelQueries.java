@@ -186,9 +186,7 @@ public record ModelQueries(SourceQueries load) {
    */
   public static Optional<String> inPools(
       Convention convention, List<LabelMatcher> matchers, Grouping models) {
-    if (!(convention.model().orElse(null) instanceof ModelSeries model)) {
-      return Optional.empty();
-    }
+    ModelSeries model = convention.model().orElseThrow();
     Function<Selector, String> of = series -> PromQl.selector(series.where(matchers));
     String prefill =
         "(%s < 1.5 * (%s > 100))"

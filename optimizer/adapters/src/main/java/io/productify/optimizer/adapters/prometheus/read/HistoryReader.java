@@ -5,6 +5,7 @@ import io.productify.optimizer.adapters.prometheus.client.OnceLog;
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
+import io.productify.optimizer.adapters.prometheus.discovery.ConventionFinder.Past;
 import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
 import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.adapters.prometheus.promql.Grouping;
@@ -53,16 +54,16 @@ public final class HistoryReader {
   Uni<MetricsWindow> read(Load load, TimeGrid grid) {
     return background
         .run((client, dialect) ->
-            rhythms
-                .within(client, load, grid)
-                .flatMap(found -> window(client, found, grid, dialect)))
+            rhythms.within(client, load, grid).flatMap(past -> window(client, past, grid, dialect)))
         .onFailure()
         .invoke(failure ->
             log.warn("The long history cannot be read, the last one stays in use", failure));
   }
 
   private static Uni<MetricsWindow> window(
-      QueryApi client, Load load, TimeGrid grid, Dialect dialect) {
+      QueryApi client, Past past, TimeGrid whole, Dialect dialect) {
+    Load load = past.load();
+    TimeGrid grid = past.grid();
     int span = Math.max(grid.stepSeconds(), load.spans().seconds());
     if (load.queries(dialect) instanceof CpuQueries cpu) {
       return client
@@ -74,7 +75,11 @@ public final class HistoryReader {
         model.isPresent()
             ? ofModelServers(client, model.get(), grid, span)
             : read(client, load, grid, dialect);
-    return read.map(rates -> new MetricsWindow(grid, Map.of(Series.REQUEST_RATE, rates)));
+    return read.map(rates -> {
+      double[] all = whole.missing();
+      System.arraycopy(rates, 0, all, all.length - rates.length, rates.length);
+      return new MetricsWindow(whole, Map.of(Series.REQUEST_RATE, all));
+    });
   }
 
   /**

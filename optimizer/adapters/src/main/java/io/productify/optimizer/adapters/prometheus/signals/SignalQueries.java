@@ -83,15 +83,15 @@ public record SignalQueries(
   /** Returns the queries of the rate of one replica and of its latency, both over whole steps. */
   public Map<Usage, String> latencies(int stepSeconds, double percent) {
     int span = Math.max(stepSeconds, found.spans().seconds());
-    Map<Usage, String> queries =
-        answers(new ReplicaCounts(target(), load(), span).onNomad(instances()), span);
+    String replicas = new ReplicaCounts(target(), load(), span).onNomad(instances());
+    Map<Usage, String> queries = responseTime(span);
+    queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load().requestRate(span), replicas));
     queries.putAll(quantile(percent / 100, span));
     return queries;
   }
 
-  private Map<Usage, String> answers(String replicas, int span) {
+  private Map<Usage, String> responseTime(int span) {
     Map<Usage, String> queries = new EnumMap<>(Usage.class);
-    queries.put(Usage.REPLICA_RATE, "sum(%s) / %s".formatted(load().requestRate(span), replicas));
     load().responseTime(span).ifPresent(query -> queries.put(Usage.RESPONSE_SECONDS, query));
     return queries;
   }
@@ -129,15 +129,15 @@ public record SignalQueries(
         .mean(instances());
   }
 
-  /** Returns those queries, and the ones of the failed and the unanswered share. */
+  /** Returns that query, and those of the load, its response times and its bad shares. */
   public Map<Usage, String> outcomes(int stepSeconds, Optional<LatencyObjective> latency) {
     int span = Math.max(stepSeconds, found.spans().seconds());
-    String replicas = meanReplicas(stepSeconds);
-    Map<Usage, String> queries = new EnumMap<>(Map.of(Usage.RUNNING, replicas));
+    Map<Usage, String> queries = new EnumMap<>(Map.of(Usage.RUNNING, meanReplicas(stepSeconds)));
     if (load() instanceof QueueQueries queue) {
       queries.putAll(work(queue, span));
     } else {
-      queries.putAll(answers(replicas, span));
+      queries.put(Usage.REQUEST_RATE, "sum(%s)".formatted(load().requestRate(span)));
+      queries.putAll(responseTime(span));
       queries.putAll(badShares(load(), span));
       latency.ifPresent(objective -> queries.putAll(quantile(objective.percent() / 100, span)));
     }

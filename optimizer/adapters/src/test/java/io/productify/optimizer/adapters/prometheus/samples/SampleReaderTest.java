@@ -114,7 +114,7 @@ class SampleReaderTest {
     Load all = Load.assumed(settings, target);
     SeriesSettings found =
         ConventionSearch.of(all.queries(Dialect.NEWEST).ofSource().orElseThrow())
-            .narrowed(List.of(new ConventionSearch.Sighting(0, Set.of(), false)));
+            .narrowed(List.of(new ConventionSearch.Sighting(0, Set.of(), false, 0)));
     return all.with(found, all.spans());
   }
 

@@ -12,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.commons.math3.stat.correlation.PearsonsCorrelation;
 
@@ -36,24 +38,29 @@ final class CpuMatcher {
   private final FleetSource source;
   private final List<Workload> workloads;
   private final TimeGrid grid;
+  private final Function<FoundLoad, double[]> rates;
   private final Map<Workload, double[]> cpu = new HashMap<>();
 
   CpuMatcher(FleetSource source, List<Workload> workloads, Instant end) {
     this.source = source;
     this.workloads = workloads;
     this.grid = TimeGrid.endingAt(end, STEP_SECONDS, STEPS);
+    this.rates = source.rates(grid);
   }
 
   /** Returns the match with its workload; unchanged if it has one, or none is found. */
   Match completed(Match match) {
+    if (match.typed() || !match.workloads().isEmpty()) {
+      return match;
+    }
     List<Workload> candidates =
         workloads.stream()
             .filter(each -> match.load().isQueue() || WorkloadMatcher.mayServe(each, match.load()))
             .toList();
-    if (match.typed() || !match.workloads().isEmpty() || candidates.isEmpty()) {
+    if (candidates.isEmpty()) {
       return match;
     }
-    double[] load = changes(match.load(), Optional.empty());
+    double[] load = changes(() -> rates.apply(match.load()));
     List<Map.Entry<Workload, Double>> ranked =
         candidates.stream()
             .map(each -> Map.entry(each, correlation(load, cpuOf(each))))
@@ -67,13 +74,19 @@ final class CpuMatcher {
   }
 
   private double[] cpuOf(Workload workload) {
-    return cpu.computeIfAbsent(workload, any -> changes(workload.cpu(), Optional.of(workload)));
+    return cpu.computeIfAbsent(
+        workload,
+        _ ->
+            changes(() ->
+                source
+                    .history(workload.cpu(), Optional.of(workload), grid)
+                    .points(Usage.REQUEST_RATE)));
   }
 
   /** A history that cannot be read matches nothing; the row of its service will name the cause. */
-  private double[] changes(FoundLoad load, Optional<Workload> workload) {
+  private static double[] changes(Supplier<double[]> history) {
     try {
-      double[] rates = source.history(load, workload, grid).points(Usage.REQUEST_RATE);
+      double[] rates = history.get();
       return IntStream.range(1, STEPS)
           .mapToDouble(i -> Math.log(rates[i] / rates[i - 1]))
           .toArray();

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -60,6 +61,9 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
         workloads.stream()
             .filter(each -> each.kind().isScalable() && !loaded.contains(each))
             .toList();
+    Predicate<FoundLoad> counts = source.withOwnReplicas(options.period());
+    Predicate<Match> unmatched =
+        match -> match.workloads().isEmpty() && !match.typed() && !counts.test(match.load());
     List<Supplier<ServiceReport>> tasks =
         matches.stream()
             .collect(
@@ -68,8 +72,11 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
             .stream()
             .filter(same -> same.stream().anyMatch(options.selection()::includes))
             .map(FleetSurvey::summedBySource)
-            .<Supplier<ServiceReport>>map(
-                same -> () -> survey.row(same, !workloads.isEmpty(), withoutALoad))
+            .<Supplier<ServiceReport>>map(same ->
+                () ->
+                    same.stream().allMatch(unmatched)
+                        ? survey.unmatchedRow(same)
+                        : survey.row(same, !workloads.isEmpty(), withoutALoad))
             .toList();
     if (tasks.isEmpty()) {
       throw new IllegalArgumentException(
@@ -244,6 +251,20 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
     return same.completed(report, options, withoutALoad);
   }
 
+  /** Needs no query. */
+  private ServiceReport unmatchedRow(List<Match> matches) {
+    SameReplicas same = SameReplicas.byNewestRates(matches);
+    return same.completed(unmatched(same.ranked().getFirst()), options, List.of());
+  }
+
+  private static ServiceReport unmatched(Match match) {
+    return ServiceReport.of(
+        match,
+        Verdict.NOT_MATCHED,
+        "no workload has its name, and its own series tell no count: add %s, with deployment/NAMESPACE/NAME, statefulset/NAMESPACE/NAME, nomad/NAMESPACE/JOB/GROUP, swarm/NAME or a constant count"
+            .formatted(match.option("WORKLOAD")));
+  }
+
   private SizeAdvice sizeWithoutACount(Workload workload) {
     try {
       Containers containers = source.containers(workload, options.hours());
@@ -335,11 +356,7 @@ public record FleetSurvey(FleetSource source, ReportOptions options) {
     if (match.count().isPresent()) {
       read = read.with(Usage.RUNNING, step -> match.count().getAsInt());
     } else if (!countsReplicas(match, read)) {
-      return ServiceReport.of(
-          match,
-          Verdict.NOT_MATCHED,
-          "no workload has its name, and its own series tell no count: add %s, with deployment/NAMESPACE/NAME, statefulset/NAMESPACE/NAME, nomad/NAMESPACE/JOB/GROUP, swarm/NAME or a constant count"
-              .formatted(match.option("WORKLOAD")));
+      return unmatched(match);
     }
     Workload.Spec spec = spec(match);
 

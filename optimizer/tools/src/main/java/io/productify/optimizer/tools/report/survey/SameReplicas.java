@@ -20,10 +20,7 @@ record SameReplicas(List<Match> matches, LoadChoice choice) {
    * Compares a proxy with the replicas over the last day, since a report may end in a quiet minute.
    */
   static SameReplicas of(List<Match> matches, FleetSource source, TimeGrid period) {
-    List<Match> counted =
-        matches.stream()
-            .filter(each -> !each.load().isQueue() && !each.load().load().isCpu())
-            .toList();
+    List<Match> counted = ofRequests(matches);
     List<FoundLoad> newest = counted.stream().map(Match::load).toList();
     boolean rivals =
         newest.stream().anyMatch(FoundLoad::isCountedByProxy)
@@ -34,8 +31,19 @@ record SameReplicas(List<Match> matches, LoadChoice choice) {
           matches, new LoadChoice(rivals ? means(counted, source, day) : newest));
     } catch (MetricsUnavailableException e) {
       // The replay reads the same series, and its row has the cause.
-      return new SameReplicas(matches, new LoadChoice(newest));
+      return byNewestRates(matches);
     }
+  }
+
+  static SameReplicas byNewestRates(List<Match> matches) {
+    return new SameReplicas(
+        matches, new LoadChoice(ofRequests(matches).stream().map(Match::load).toList()));
+  }
+
+  private static List<Match> ofRequests(List<Match> matches) {
+    return matches.stream()
+        .filter(each -> !each.load().isQueue() && !each.load().load().isCpu())
+        .toList();
   }
 
   /** Returns the loads with their mean rates in the steps that all of them have. */

@@ -4,14 +4,15 @@ import io.productify.control.NearestName;
 import io.productify.optimizer.load.fleet.LoadNames;
 import io.productify.optimizer.load.fleet.Workload;
 import io.productify.optimizer.load.source.FoundLoad;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the workload of a load: by the owner of the pods that count it, or else by the first rule
@@ -23,7 +24,7 @@ final class WorkloadMatcher {
 
   private static final String WITH_NAMESPACE = "by its namespace and name";
 
-  private final List<Workload> workloads;
+  private final Map<String, List<Workload>> byId;
   private final Map<String, String> typed;
   private final Map<String, String> owners;
   private final List<Rule> rules;
@@ -36,7 +37,9 @@ final class WorkloadMatcher {
    */
   WorkloadMatcher(List<Workload> workloads, Map<String, String> typed, Map<String, String> owners) {
     this.owners = owners;
-    this.workloads = workloads;
+    this.byId =
+        workloads.stream()
+            .collect(Collectors.groupingBy(Workload::id, LinkedHashMap::new, Collectors.toList()));
     this.typed = typed;
     this.rules =
         List.of(
@@ -55,7 +58,9 @@ final class WorkloadMatcher {
   private Rule rule(String how, Function<Workload, String> name) {
     return new Rule(
         how,
-        workloads.stream().collect(Collectors.groupingBy(name.andThen(LoadNames::normalized))));
+        byId.values().stream()
+            .flatMap(List::stream)
+            .collect(Collectors.groupingBy(name.andThen(LoadNames::normalized))));
   }
 
   /**
@@ -91,15 +96,18 @@ final class WorkloadMatcher {
       OptionalInt count = OptionalInt.of(Integer.parseInt(target));
       return new Match(load, List.of(), "a constant count, by --match", true, count);
     }
-    requireAmong("workload", target, workloads.stream().map(Workload::id).toList());
-    List<Workload> named = workloads.stream().filter(each -> each.id().equals(target)).toList();
-    return new Match(load, named, "by --match", true, OptionalInt.empty());
+    requireAmong("workload", target, List.copyOf(byId.keySet()));
+    return new Match(
+        load, byId.getOrDefault(target, List.of()), "by --match", true, OptionalInt.empty());
   }
 
   private Optional<Match> byOwners(FoundLoad load) {
-    Set<String> ids =
-        load.pods().stream().map(pod -> owners.getOrDefault(pod, "")).collect(Collectors.toSet());
-    return Optional.of(workloads.stream().filter(each -> ids.contains(each.id())).toList())
+    Stream<String> ids = load.pods().stream().map(pod -> owners.getOrDefault(pod, ""));
+    return Optional.of(
+            ids.distinct()
+                .sorted()
+                .flatMap(id -> byId.getOrDefault(id, List.of()).stream())
+                .toList())
         .filter(found -> !found.isEmpty())
         .map(found ->
             new Match(load, found, "by the owner of its pods", false, OptionalInt.empty()));
