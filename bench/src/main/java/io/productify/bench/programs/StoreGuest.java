@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -62,26 +63,23 @@ final class StoreGuest {
                 JAVA_OPTIONS));
   }
 
-  /** Sends the request of a service, and does not wait for the answer. */
-  void ask(int number) {
+  /** Sends the request of a service, and tells later whether it has got a plan. */
+  CompletableFuture<Boolean> ask(int number) {
     WrittenService service = fleet.services.get(number);
     HttpRequest.Builder request = optimizer.planRequest(service.request());
-    var _ =
-        HTTP.sendAsync(
-                request.timeout(Duration.ofSeconds(5)).build(),
-                HttpResponse.BodyHandlers.ofString())
-            .whenComplete((response, failure) -> {
-              boolean answered = failure == null && Throughput.isPlan(response);
-              count(Figure.WITHOUT_A_PLAN, !answered);
-              count(Figure.FAILED, failure != null || response.statusCode() != 200);
-              if (answered) {
-                Matcher first = FIRST_COUNT.matcher(response.body());
-                count(
-                    Figure.CHANGES,
-                    first.find() && service.order(Integer.parseInt(first.group(1))));
-                count(Figure.WITHOUT_A_FIT, response.body().contains("not fitted yet"));
-              }
-            });
+    return HTTP.sendAsync(
+            request.timeout(Duration.ofSeconds(5)).build(), HttpResponse.BodyHandlers.ofString())
+        .handle((response, failure) -> {
+          boolean answered = failure == null && Throughput.isPlan(response);
+          count(Figure.WITHOUT_A_PLAN, !answered);
+          count(Figure.FAILED, failure != null || response.statusCode() != 200);
+          if (answered) {
+            Matcher first = FIRST_COUNT.matcher(response.body());
+            count(Figure.CHANGES, first.find() && service.order(Integer.parseInt(first.group(1))));
+            count(Figure.WITHOUT_A_FIT, response.body().contains("not fitted yet"));
+          }
+          return answered;
+        });
   }
 
   /** Kills the optimizer, and starts it again with its store. */
@@ -106,16 +104,10 @@ final class StoreGuest {
         .header("Accept-Encoding", "gzip");
   }
 
-  /**
-   * Returns the sums since the start.
-   *
-   * @param unread an equal fleet that nobody asks about; its time is that of the writing of samples
-   */
-  Map<Figure, Long> sums(WrittenFleet unread) throws IOException {
+  /** Returns the sums since the start. Prometheus' time includes the writing of samples. */
+  Map<Figure, Long> sums() throws IOException {
     Map<Figure, Long> sums = new HashMap<>(counted);
-    sums.put(
-        Figure.STORE_MILLIS,
-        millis(fleet.prometheus.process()) - millis(unread.prometheus.process()));
+    sums.put(Figure.STORE_MILLIS, millis(fleet.prometheus.process()));
     sums.put(Figure.OPTIMIZER_MILLIS, millis(optimizer.process()));
     sums.put(Figure.COMPILER_MILLIS, compilerMillis(optimizer.process()));
     return sums;

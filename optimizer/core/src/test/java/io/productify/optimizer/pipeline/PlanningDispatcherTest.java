@@ -23,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 class PlanningDispatcherTest {
@@ -57,7 +56,7 @@ class PlanningDispatcherTest {
   @Test
   void anApplicationThatIsNotReadYetKeepsItsCount() {
     CompletionStage<Decision> answer = dispatcher(10, LONG_ENOUGH_MILLIS).answer(request(5));
-    reads.get(0).completeExceptionally(new NotReadYetException(new TimeoutException()));
+    reads.get(0).completeExceptionally(new NotReadYetException());
 
     assertThat(clock.await(answer).desired()).containsOnly(5);
     assertThat(clock.await(answer).reason())

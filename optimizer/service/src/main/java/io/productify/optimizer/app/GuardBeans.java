@@ -4,8 +4,10 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.productify.optimizer.adapters.nomad.NomadNodes;
 import io.productify.optimizer.adapters.prometheus.PrometheusFleet;
+import io.productify.optimizer.adapters.prometheus.PrometheusMetricsSource;
 import io.productify.optimizer.adapters.prometheus.PrometheusSignals;
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.load.MetricsSource;
 import io.productify.optimizer.load.NodeSource;
 import io.productify.optimizer.load.SignalReading;
 import io.productify.optimizer.load.SignalSource;
@@ -43,12 +45,18 @@ record GuardBeans(OptimizerConfig config) {
 
   @Produces
   @Singleton
-  PrometheusSignals signals(Vertx vertx, @Readiness PrometheusReadiness contact) {
-    return new PrometheusSignals(
-        vertx,
-        PrometheusWiring.prometheus(config),
-        PrometheusWiring.signals(config),
-        contact::answered);
+  PrometheusSignals signals(
+      Vertx vertx, @Readiness PrometheusReadiness contact, MetricsSource loads) {
+    PrometheusSignals signals =
+        new PrometheusSignals(
+            vertx,
+            PrometheusWiring.prometheus(config),
+            PrometheusWiring.signals(config),
+            contact::answered);
+    if (loads instanceof PrometheusMetricsSource ofPlans) {
+      ofPlans.takePrecedenceOver(signals);
+    }
+    return signals;
   }
 
   @Produces

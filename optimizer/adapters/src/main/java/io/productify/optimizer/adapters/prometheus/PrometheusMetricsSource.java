@@ -148,6 +148,11 @@ public final class PrometheusMetricsSource implements MetricsSource, HistorySour
     return background.patience();
   }
 
+  /** Has the histories of another source wait while readings of plans do. */
+  public void takePrecedenceOver(PrometheusSignals other) {
+    applications.takePrecedenceOver(other.background());
+  }
+
   /** Asks Prometheus for a constant: true if it answers, false if it does not. Never fails. */
   public CompletionStage<Boolean> ping(Instant now) {
     return client

@@ -19,6 +19,7 @@ import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.NotReadYetException;
 import io.productify.optimizer.load.Outcomes;
 import io.productify.optimizer.load.ScalingTarget;
+import io.productify.optimizer.load.Series;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.NamedLoad;
 import io.productify.optimizer.testing.Await;
@@ -30,10 +31,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -49,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RealFleetLoadTest {
   private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
   private static final int APPLICATIONS = 30;
-  private static final int TIMEOUT_MS = Await.LIMIT_MILLIS;
+  private static final int TIMEOUT_MS = 1000;
 
   @TempDir private static Path directory;
   private static RealPrometheus prometheus;
@@ -57,6 +59,7 @@ class RealFleetLoadTest {
 
   private final VirtualScheduler time = new VirtualScheduler(NOW);
   private final List<String> queries = new ArrayList<>();
+  private final List<TimeGrid> grids = new ArrayList<>();
   private PrometheusMetricsSource source;
   private int batchMillis;
   private int kinds = 1;
@@ -67,7 +70,7 @@ class RealFleetLoadTest {
   static void start() throws IOException, InterruptedException {
     prometheus = RealPrometheus.receiving(Store.PROMETHEUS_2, directory);
     RemoteWrite series = new RemoteWrite(NOW);
-    for (int app = 0; app < APPLICATIONS; app++) {
+    for (int app = 0; app < 4 * APPLICATIONS; app++) {
       for (int at = -1500; at <= 0; at += 15) {
         series.sample(
             "traefik_router_requests_total{code=200,service=app" + app + "}", at, 1e6 + 10 * at);
@@ -88,7 +91,10 @@ class RealFleetLoadTest {
     source =
         new PrometheusMetricsSource(
             new QueryApi.Connector(
-                endpoint -> new Delayed(QueryApi.Connector.http(vertx, () -> {}).open(endpoint)),
+                endpoint ->
+                    new Delayed(
+                        QueryApi.Connector.http(vertx, () -> {})
+                            .open(endpoint.at(endpoint.url(), Await.LIMIT_MILLIS))),
                 time),
             new PrometheusSettings(
                 new Endpoint(prometheus.url(), TIMEOUT_MS, Optional.empty(), Access.open()),
@@ -127,6 +133,7 @@ class RealFleetLoadTest {
 
     @Override
     public Uni<PrometheusAnswer> range(List<String> asked, String promQl, TimeGrid grid) {
+      grids.add(grid);
       return delayed(promQl, real.range(asked, promQl, grid));
     }
 
@@ -230,15 +237,42 @@ class RealFleetLoadTest {
   }
 
   @Test
-  void firstReadingsThatWaitTooLongAreNoFaultOfTheStore() {
-    List<CompletionStage<Optional<Throwable>>> ends =
-        IntStream.range(APPLICATIONS, 4 * APPLICATIONS)
-            .mapToObj(app ->
-                source.read(query(app, 15)).handle((read, failure) -> Optional.ofNullable(failure)))
-            .toList();
+  void firstReadingsThatWaitTooLongKeepTheirCountAndThenComeInBatches() {
+    List<Integer> newcomers = IntStream.range(APPLICATIONS, 4 * APPLICATIONS).boxed().toList();
+    assertThat(failures(newcomers)).isNotEmpty().hasOnlyElementsOfType(NotReadYetException.class);
 
-    assertThat(ends.stream().flatMap(end -> time.await(end).stream()))
-        .isNotEmpty()
-        .hasOnlyElementsOfType(NotReadYetException.class);
+    time.await(CompletableFuture.runAsync(() -> {}, time.after(Duration.ofMillis(TIMEOUT_MS))));
+    second += 15;
+    queries.clear();
+
+    assertThat(failures(newcomers)).isEmpty();
+    assertThat(queries)
+        .filteredOn(query -> query.contains("traefik_router_requests_total"))
+        .hasSizeLessThan(APPLICATIONS)
+        .allMatch(query -> query.contains("|app"));
+  }
+
+  private List<Throwable> failures(List<Integer> apps) {
+    return apps.stream()
+        .map(
+            app -> source.read(query(app, 15)).handle((_, failure) -> Optional.ofNullable(failure)))
+        .toList()
+        .stream()
+        .flatMap(end -> time.await(end).stream())
+        .toList();
+  }
+
+  @Test
+  void theHistoryOfAYoungServiceIsNotReadWhereItHasNoSeries() {
+    grids.clear();
+
+    double[] rates =
+        time.await(source.history(query(0, 15).target(), TimeGrid.endingAt(NOW, 300, 4032)))
+            .column(Series.REQUEST_RATE)
+            .orElseThrow();
+
+    assertThat(grids).hasSize(3).allMatch(grid -> grid.length() < 100);
+    assertThat(Arrays.stream(rates).filter(Double::isFinite).count()).isEqualTo(5);
+    assertThat(rates[4031]).isCloseTo(10, within(0.01));
   }
 }

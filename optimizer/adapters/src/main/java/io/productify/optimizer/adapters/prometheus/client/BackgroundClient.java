@@ -51,7 +51,7 @@ public final class BackgroundClient implements AutoCloseable {
 
   /** Has its backlog wait while readings of plans do. */
   public void giveWayTo(ReadingQueue ofPlans) {
-    plansWait = ofPlans::hasWaiting;
+    plansWait = () -> ofPlans.hasWaiting() || ofPlans.hasBacklog();
   }
 
   private Uni<Void> afterPlans(int seconds) {

@@ -29,6 +29,7 @@ public final class ReadingQueue {
   private final int restPerWork;
   private final AtomicInteger freed = new AtomicInteger();
   private int running;
+  private volatile long backlogUntilNanos;
 
   /**
    * @param most readings at once, at least 1
@@ -47,6 +48,7 @@ public final class ReadingQueue {
     this.scheduler = scheduler;
     this.most = most;
     this.patienceMillis = patienceMillis;
+    this.backlogUntilNanos = scheduler.nanoTime();
   }
 
   public Scheduler scheduler() {
@@ -109,7 +111,16 @@ public final class ReadingQueue {
 
   /** More wait than the refreshes of a cache can explain, as after the start with a large fleet. */
   public synchronized boolean hasBacklog() {
-    return waiting.size() > RefreshingCache.MAX_REFRESHES;
+    return waiting.size() > RefreshingCache.MAX_REFRESHES || expectsBacklog();
+  }
+
+  /** Has it count as having a backlog for a time, because readings are turned away. */
+  public void expectBacklog(Duration time) {
+    backlogUntilNanos = scheduler.nanoTime() + time.toNanos();
+  }
+
+  public boolean expectsBacklog() {
+    return backlogUntilNanos - scheduler.nanoTime() > 0;
   }
 
   public synchronized boolean hasWaiting() {

@@ -28,7 +28,6 @@ import io.productify.optimizer.load.MetricsSource.ResourceQuery;
 import io.productify.optimizer.load.MetricsSource.Search;
 import io.productify.optimizer.load.MetricsSource.Size;
 import io.productify.optimizer.load.MetricsWindow;
-import io.productify.optimizer.load.NotReadYetException;
 import io.productify.optimizer.load.QueueReading;
 import io.productify.optimizer.load.Reporters;
 import io.productify.optimizer.load.ResourceUse;
@@ -44,8 +43,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Reads what the plan of one application needs: from its batch, and alone whatever that does not
@@ -59,7 +58,7 @@ public final class ApplicationReader {
   private final PrometheusSettings settings;
   private final QueryApi client;
   private final ReadingQueue queue;
-  private final AtomicLong readings = new AtomicLong();
+  private final FirstReadings firstReadings;
   private final Rhythms rhythms;
   private final MissingLoads missing;
   private final EndedProxies endedProxies;
@@ -92,6 +91,7 @@ public final class ApplicationReader {
     this.signals = new SignalReader(settings, signalNames);
     this.fleet = new FleetReader(windows, settings, queue, this::refresh);
     this.secondary = new SecondaryReader(settings, windows, fleet, queue);
+    this.firstReadings = new FirstReadings(queue, settings, windows::hasRead, this::prepare);
     this.histories = new HistoryReader(background, rhythms);
     this.presents = new PresentReader(client, settings, signals, rhythms);
     this.loads =
@@ -176,17 +176,47 @@ public final class ApplicationReader {
                 .orElseGet(() -> queue.run(() -> alone(query))));
   }
 
-  /** A first reading that is late behind others is no fault of a store that answers these. */
   public Uni<MetricsReading> read(MetricsQuery query) {
-    boolean waitsForItsFirst = queue.hasWaiting() && !windows.hasRead(query.target());
-    long before = readings.get();
-    return inTurn(query)
-        .invoke(readings::incrementAndGet)
-        .onFailure(failure ->
-            waitsForItsFirst
-                && readings.get() > before
-                && QueryFailure.isLate(QueryFailure.joined(failure)))
-        .transform(NotReadYetException::new);
+    return firstReadings.run(
+        query, settings.windowAt(query.now()).endEpochSecond(), () -> inTurn(query));
+  }
+
+  /** Has the background reads of another source wait while readings of plans do. */
+  public void takePrecedenceOver(BackgroundClient other) {
+    other.giveWayTo(queue);
+  }
+
+  /** Finds the conventions and rhythms of new applications, and has them read together. */
+  private Uni<Void> prepare(List<MetricsQuery> batch) {
+    Instant now = batch.getFirst().now();
+    List<ScalingTarget> targets = batch.stream().map(MetricsQuery::target).toList();
+    Instant before = now.minusSeconds(settings.windowAt(now).stepSeconds());
+    return conventions
+        .refresh(client, targets, now)
+        .chain(() -> {
+          List<Uni<Void>> ofKinds =
+              batch.stream()
+                  .filter(query -> !conventions.isUnknown(query.target()))
+                  .map(query -> question(query, known(query.target())))
+                  .filter(question -> !fleet.isAlone(question))
+                  .collect(
+                      Collectors.groupingBy(
+                          fleet::kind,
+                          Collectors.mapping(FleetReader.Question::load, Collectors.toList())))
+                  .values()
+                  .stream()
+                  .map(same -> rhythms.refresh(client, same, now))
+                  .toList();
+          return ofKinds.isEmpty() ? Uni.createFrom().voidItem() : QueryFailure.ofAll(ofKinds);
+        })
+        .invoke(() ->
+            batch.stream()
+                .filter(query -> !conventions.isUnknown(query.target()))
+                .forEach(query ->
+                    fleet.enlist(
+                        new FleetReader.Question(
+                            known(query.target()), settings.windowAt(before), query.outcomes()))))
+        .replaceWithVoid();
   }
 
   private FleetReader.Question question(MetricsQuery query, Load load) {
@@ -200,6 +230,7 @@ public final class ApplicationReader {
     boolean searches = conventions.isDue(target, query.now());
     return conventions
         .current(client, target, query.now())
+        .invoke(searches ? firstReadings::countAnswer : () -> {})
         .flatMap(series -> read(query, load(target, series), Optional.empty(), searches))
         .invoke(read -> fleet.enlist(question(query, read.load())))
         .call(read ->

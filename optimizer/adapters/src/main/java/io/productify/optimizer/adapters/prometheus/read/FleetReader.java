@@ -150,7 +150,7 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     }
   }
 
-  private boolean isAlone(Question question) {
+  boolean isAlone(Question question) {
     return question.load().queries(client.dialect()).members().isEmpty();
   }
 
@@ -187,8 +187,11 @@ final class FleetReader implements Batches.Reader<FleetReader.Question, FleetRea
     return Math.max(1, MAX_POINTS_OF_ALL / tail(first, first).length());
   }
 
+  /** The older points of a new member follow in the background. */
   private TimeGrid tail(Question first, Question member) {
-    return windows.toRead(member.load(), first.window());
+    return windows.hasRead(member.load().target())
+        ? windows.toRead(member.load(), first.window())
+        : WindowReader.newest(first.window());
   }
 
   @Override

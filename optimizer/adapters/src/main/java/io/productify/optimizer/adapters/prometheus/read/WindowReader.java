@@ -129,13 +129,13 @@ public final class WindowReader {
 
     TimeGrid part = toRead(load, whole);
     if (part.equals(whole)) {
-      return batched
-          .filter(result -> load.target().isCpu() && result.tail().equals(whole))
-          .map(result ->
-              Uni.createFrom()
-                  .item(() -> scraped(load, whole, result))
-                  .invoke(read -> windows.keep(load.key(), read)))
-          .orElseGet(() -> readWhole(load, whole));
+      TimeGrid newest = newest(whole);
+      return readWhole(
+          load,
+          whole,
+          batched
+              .filter(result -> result.tail().equals(newest))
+              .map(result -> Uni.createFrom().item(() -> scraped(load, newest, result))));
     }
     return batched
         .filter(result -> result.tail().length() >= part.length())
@@ -150,14 +150,23 @@ public final class WindowReader {
 
   /** Reads the whole window, as when its rates need another range. */
   Uni<ScrapedLoad> readWhole(Load load, TimeGrid whole) {
+    return readWhole(load, whole, Optional.empty());
+  }
+
+  /**
+   * @param batched the newest points, if a batch has brought them
+   */
+  private Uni<ScrapedLoad> readWhole(
+      Load load, TimeGrid whole, Optional<Uni<ScrapedLoad>> batched) {
     Uni<ScrapedLoad> atOnce = Uni.createFrom().deferred(() -> query(client, load, whole));
+    Uni<ScrapedLoad> first =
+        batched.orElse(Uni.createFrom().deferred(() -> query(client, load, newest(whole))));
     if (whole.length() <= NEWEST_POINTS) {
-      return atOnce.invoke(read -> windows.keep(load.key(), read));
+      return first.invoke(read -> windows.keep(load.key(), read));
     }
     TimeGrid older = whole.part(0, whole.length() - NEWEST_POINTS);
     BiFunction<QueryApi, TimeGrid, Uni<?>> readPart =
         (by, part) -> query(by, load, part).invoke(read -> windows.fill(load.key(), read));
-    Uni<ScrapedLoad> first = Uni.createFrom().deferred(() -> query(client, load, newest(whole)));
     if (load.queries(client.dialect()) instanceof QueueQueries || load.target().isCpu()) {
       return Uni.createFrom().deferred(() -> newestFirst(load, whole, first, readPart));
     }
@@ -175,7 +184,7 @@ public final class WindowReader {
             .recoverWithUni(inParts);
     return Uni.createFrom()
         .deferred(() ->
-            !background.hasBacklog() && wholeReads.tryAcquire()
+            batched.isEmpty() && !background.hasBacklog() && wholeReads.tryAcquire()
                 ? atOnceOrInParts.onTermination().invoke(() -> wholeReads.release())
                 : inParts);
   }
