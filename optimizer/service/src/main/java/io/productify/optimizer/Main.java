@@ -18,7 +18,11 @@ import io.productify.optimizer.wiring.EngineWiring;
 import io.quarkus.runtime.Quarkus;
 import io.quarkus.runtime.annotations.QuarkusMain;
 import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,7 +36,10 @@ public final class Main {
   private Main() {}
 
   public static void main(String[] arguments) {
-    CommandLine commands = commandLine();
+    // Reading the options of all commands would take longer than most of them do.
+    String named = arguments.length == 0 ? "serve" : arguments[0];
+    boolean needsAll = named.equals("demo") || !subcommands().containsKey(named);
+    CommandLine commands = commandLine(name -> needsAll || name.equals(named));
     int exitCode = commands.execute(arguments);
     if (exitCode == 0) {
       Tool.nameUnusedVariables(commands.getParseResult(), System.getenv().keySet());
@@ -44,25 +51,41 @@ public final class Main {
 
   /** Returns the command with all others below it. */
   public static CommandLine commandLine() {
-    return new CommandLine(new Optimizer())
-        .addSubcommand(new Report(Clock.systemUTC()))
-        .addSubcommand(new Doctor(Clock.systemUTC()))
-        .addSubcommand(new PrepareDeploy(Clock.systemUTC()))
-        .addSubcommand(new Validate())
-        .addSubcommand(new Demo())
-        .addSubcommand(new Serve())
-        .addSubcommand(new Commands.Pause())
-        .addSubcommand(new Commands.Resume())
-        .addSubcommand(new Commands.Observe())
-        .addSubcommand(new Commands.Forget())
-        .addSubcommand(new Commands.InForce())
-        .addSubcommand(Decisions.commandLine(Clock.systemUTC()))
-        .addSubcommand(new RecordDecisions(Clock.systemUTC()))
-        .addSubcommand(new Backtest(EngineWiring::freshForBacktest, Clock.systemUTC()))
-        .addSubcommand(new Calibrate(Clock.systemUTC()))
-        .addSubcommand(new DemoExporter())
-        .addSubcommand(new SelectOrder())
-        .setParameterExceptionHandler(Tool::explain);
+    return commandLine(_ -> true);
+  }
+
+  private static CommandLine commandLine(Predicate<String> wanted) {
+    CommandLine all = new CommandLine(new Optimizer());
+    subcommands()
+        .forEach((name, command) -> {
+          if (wanted.test(name)) {
+            all.addSubcommand(command.get());
+          }
+        });
+    return all.setParameterExceptionHandler(Tool::explain);
+  }
+
+  private static Map<String, Supplier<Object>> subcommands() {
+    Clock clock = Clock.systemUTC();
+    Map<String, Supplier<Object>> all = new LinkedHashMap<>();
+    all.put("report", () -> new Report(clock));
+    all.put("doctor", () -> new Doctor(clock));
+    all.put("prepare-deploy", () -> new PrepareDeploy(clock));
+    all.put("validate", Validate::new);
+    all.put("demo", Demo::new);
+    all.put("serve", Serve::new);
+    all.put("pause", Commands.Pause::new);
+    all.put("resume", Commands.Resume::new);
+    all.put("observe", Commands.Observe::new);
+    all.put("forget", Commands.Forget::new);
+    all.put("commands", Commands.InForce::new);
+    all.put("decisions", () -> Decisions.commandLine(clock));
+    all.put("record", () -> new RecordDecisions(clock));
+    all.put("backtest", () -> new Backtest(EngineWiring::freshForBacktest, clock));
+    all.put("calibrate", () -> new Calibrate(clock));
+    all.put("demo-exporter", DemoExporter::new);
+    all.put("select-order", SelectOrder::new);
+    return all;
   }
 
   @Command(

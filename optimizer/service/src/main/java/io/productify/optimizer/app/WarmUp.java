@@ -1,5 +1,6 @@
 package io.productify.optimizer.app;
 
+import io.productify.optimizer.api.plan.DryRuns;
 import io.productify.optimizer.forecast.ForecastTask;
 import io.productify.optimizer.forecast.LoadWindow;
 import io.productify.optimizer.forecast.ensemble.EnsembleFitter;
@@ -25,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Prepares the service at the start. All parts are built, so that an invalid configuration stops
- * the start. One query and some model fits open connections and load classes, so that the first
- * request is fast.
+ * the start. One query, some model fits and two dry runs open connections and load classes, so that
+ * the first request is fast.
  *
  * @param everything injected only to build it with all its parts
  */
@@ -43,7 +44,7 @@ record WarmUp(PlanningDispatcher everything, MetricsSource source, PlanningBeans
   private static final int POINTS = 960;
   private static final int HORIZON_STEPS = 41;
 
-  void start(@Observes StartupEvent started, Clock clock, OptimizerConfig config) {
+  void start(@Observes StartupEvent started, Clock clock, OptimizerConfig config, DryRuns dryRuns) {
     if (Secrets.tokens(config).get().isEmpty()) {
       LOG.warn(
           "neither optimizer.token nor optimizer.token-file is set: every request to a protected"
@@ -55,6 +56,10 @@ record WarmUp(PlanningDispatcher everything, MetricsSource source, PlanningBeans
     CompletionStage<MetricsReading> read =
         source.read(new MetricsQuery(nobody, 1, clock.instant()));
     read.whenComplete((reading, failure) -> tell(config, failure));
+    // Where plans wait for their fits, nobody counts on their time.
+    if (config.backgroundFits()) {
+      dryRuns.run();
+    }
   }
 
   private static void tell(OptimizerConfig config, @Nullable Throwable failure) {
