@@ -31,7 +31,7 @@ services:
       retries: 12
 
   exporter:
-    image: productify/demo-exporter:0.5.0
+    image: productify/demo-exporter:0.6.0
     build:
       context: .
       dockerfile: deploy/optimizer.Dockerfile
@@ -62,7 +62,7 @@ services:
       retries: 12
 
   optimizer:
-    image: productify/optimizer:0.5.0
+    image: productify/optimizer:0.6.0
     # The JVM exits when it runs out of memory.
     restart: unless-stopped
     build:
@@ -102,7 +102,7 @@ services:
       retries: 24
 
   agent:
-    image: productify/nomad-autoscaler:0.5.0
+    image: productify/nomad-autoscaler:0.6.0
     restart: unless-stopped
     build:
       context: .

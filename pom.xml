@@ -6,7 +6,7 @@
 
   <groupId>io.productify</groupId>
   <artifactId>productify-autoscaler</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
   <packaging>pom</packaging>
   <name>Productify Autoscaler</name>
   <description>Predictive autoscaling for HashiCorp Nomad, Docker Swarm and Kubernetes.</description>

@@ -1,5 +1,5 @@
 # The Nomad Autoscaler agent with the strategy plugin:
-#   docker build -f deploy/agent.Dockerfile -t productify/nomad-autoscaler:0.5.0 .
+#   docker build -f deploy/agent.Dockerfile -t productify/nomad-autoscaler:0.6.0 .
 #
 # The plugin includes its own Java runtime, which needs glibc. The official agent image is Alpine
 # (musl), so only the agent is copied from it: one statically linked program. See

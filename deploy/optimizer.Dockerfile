@@ -1,4 +1,4 @@
-# The optimizer: docker build -f deploy/optimizer.Dockerfile -t productify/optimizer:0.5.0 .
+# The optimizer: docker build -f deploy/optimizer.Dockerfile -t productify/optimizer:0.6.0 .
 #
 # Works with a read-only root file system. Two directories must be writable:
 #   /tmp    The web server copies the console's files here. Each start removes the old copies.

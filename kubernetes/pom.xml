@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.productify</groupId>
     <artifactId>productify-autoscaler</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
   </parent>
 
   <artifactId>kubernetes</artifactId>

@@ -1,4 +1,4 @@
-# The controller: docker build -f deploy/kubernetes/controller.Dockerfile -t localhost/productify/controller:0.5.0 .
+# The controller: docker build -f deploy/kubernetes/controller.Dockerfile -t localhost/productify/controller:0.6.0 .
 #
 # Works with a read-only root file system and without capabilities.
 

@@ -1,4 +1,4 @@
-# swarmctl: docker build -f deploy/swarm/swarmctl.Dockerfile -t localhost/productify/swarmctl:0.5.0 .
+# swarmctl: docker build -f deploy/swarm/swarmctl.Dockerfile -t localhost/productify/swarmctl:0.6.0 .
 #
 # Works with a read-only root file system and without capabilities. It runs as root, who owns Docker's socket.
 

@@ -1,7 +1,7 @@
 # The autoscaler for a Docker Swarm. docs/swarm.md explains it.
 #
 #   openssl rand -hex 16 | docker secret create swarmctl_token -
-#   TIMEZONE=Europe/Berlin docker stack deploy -c swarmctl.yml autoscaler
+#   OPTIMIZER_MODE=observe TIMEZONE=Europe/Berlin docker stack deploy -c swarmctl.yml autoscaler
 version: "3.8"
 
 x-on-a-manager: &on-a-manager
@@ -13,7 +13,7 @@ x-on-a-manager: &on-a-manager
 
 services:
   swarmctl:
-    image: ${IMAGES:-localhost/productify}/swarmctl:0.5.0
+    image: ${IMAGES:-localhost/productify}/swarmctl:0.6.0
     environment:
       # This name exists only on the network that Docker encrypts.
       OPTIMIZER_URL: http://optimizer-encrypted:8080
@@ -32,7 +32,7 @@ services:
     deploy: *on-a-manager
 
   optimizer:
-    image: ${IMAGES:-localhost/productify}/optimizer:0.5.0
+    image: ${IMAGES:-localhost/productify}/optimizer:0.6.0
     # The policy file is in the volume, where an edit acts without a restart. A changed POLICY replaces it.
     entrypoint:
       - sh
@@ -53,7 +53,8 @@ services:
           eager: {scale_up_cpu_avg: 50, scale_down_cpu: 20, cooldown_after_up: 30}
       OPTIMIZER_PLATFORM: swarm
       # With observe, swarmctl shows the plans and changes no count.
-      OPTIMIZER_MODE: ${OPTIMIZER_MODE:-serve}
+      # It has no default, because each deploy would return to that.
+      OPTIMIZER_MODE: ${OPTIMIZER_MODE:?set OPTIMIZER_MODE to observe or serve}
       OPTIMIZER_POLICY_FILE: /data/policy.yml
       OPTIMIZER_TOKEN_FILE: /run/secrets/swarmctl_token
       OPTIMIZER_PROMETHEUS_URL: http://prometheus:9090
@@ -97,7 +98,7 @@ services:
     deploy: *on-a-manager
 
   cadvisor:
-    image: ${IMAGES:-localhost/productify}/cadvisor:0.5.0
+    image: ${IMAGES:-localhost/productify}/cadvisor:0.6.0
     command:
       - -docker_only
       - -housekeeping_interval=5s

@@ -6,7 +6,7 @@
   <parent>
     <groupId>io.productify</groupId>
     <artifactId>optimizer-parent</artifactId>
-    <version>0.5.0</version>
+    <version>0.6.0</version>
     <relativePath>../parent</relativePath>
   </parent>
   <artifactId>optimizer-tools</artifactId>

@@ -47,7 +47,7 @@ job "productify-autoscaler" {
       driver = "docker"
 
       config {
-        image = "productify/nomad-autoscaler:0.5.0"
+        image = "productify/nomad-autoscaler:0.6.0"
         args  = ["agent", "-config", "${NOMAD_TASK_DIR}/agent.hcl"]
         ports = ["http"]
       }

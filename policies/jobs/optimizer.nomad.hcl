@@ -57,7 +57,7 @@ job "productify-optimizer" {
       driver = "docker"
 
       config {
-        image           = "productify/optimizer:0.5.0"
+        image           = "productify/optimizer:0.6.0"
         ports           = ["http", "https"]
         readonly_rootfs = true
       }

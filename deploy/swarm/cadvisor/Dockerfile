@@ -1,4 +1,4 @@
-# cAdvisor for the stack: docker build -t localhost/productify/cadvisor:0.5.0 deploy/swarm/cadvisor
+# cAdvisor for the stack: docker build -t localhost/productify/cadvisor:0.6.0 deploy/swarm/cadvisor
 
 FROM golang:1.27-bookworm AS build
 WORKDIR /src
