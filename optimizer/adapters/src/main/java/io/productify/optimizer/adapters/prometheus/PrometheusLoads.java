@@ -61,8 +61,10 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
 
   private static final String INSTANCE = "instance";
 
-  /** An answer about thousands of loads has at most so many points of each. */
-  private static final int PART_POINTS = 50;
+  /**
+   * Keeps an answer about thousands of loads small. VictoriaMetrics would also move more points.
+   */
+  private static final int PART_POINTS = 49;
 
   /** These proxies may run in the pods whose requests they count. */
   private static final Set<String> SIDECARS = Set.of("istio", "envoy");

@@ -271,7 +271,7 @@ class RealFleetLoadTest {
             .column(Series.REQUEST_RATE)
             .orElseThrow();
 
-    assertThat(grids).hasSize(3).allMatch(grid -> grid.length() < 100);
+    assertThat(grids).hasSize(4).allMatch(grid -> grid.length() < 100);
     assertThat(Arrays.stream(rates).filter(Double::isFinite).count()).isEqualTo(5);
     assertThat(rates[4031]).isCloseTo(10, within(0.01));
   }

@@ -78,7 +78,10 @@ public final class ConventionFinder {
                 .isPresent()
             ? Uni.createFrom().item(List.of())
             : inPast(
-                client, search(client, one), quarters(settings.windowAt(now)), PromQl::selector);
+                client,
+                search(client, one),
+                multiples(settings.windowAt(now), STEP_SECONDS),
+                PromQl::selector);
     return Uni.combine()
         .all()
         .unis(past, atPresent(client, one, now))
@@ -171,23 +174,32 @@ public final class ConventionFinder {
     if (search == null) {
       return Uni.createFrom().item(new Past(load, grid));
     }
-    int apart = Math.ceilDiv(grid.length(), SEARCHED_POINTS);
-    int steps = Math.ceilDiv(grid.length() - 1, apart);
-    int step = apart * grid.stepSeconds();
-    TimeGrid points = new TimeGrid(grid.endEpochSecond() - (long) steps * step, step, steps + 1);
-    return inPast(client, search, points, PromQl::selector)
-        .flatMap(seen -> {
-          int first = points.nearestIndex(since(seen, points));
-          return first == 0 || apart == 1
-              ? Uni.createFrom().item(seen)
-              : inPast(client, search, points.part(0, first + 1), one -> PromQl.last(one, step, 0))
-                  .map(earlier -> Stream.concat(seen.stream(), earlier.stream()).toList());
-        })
+    int step = Math.ceilDiv(grid.length(), SEARCHED_POINTS) * grid.stepSeconds();
+    // The front end of Thanos moves points to the multiples of their step.
+    TimeGrid points = multiples(grid, step);
+    TimeGrid end = grid.part(grid.length() - 1, grid.length());
+    Uni<List<ConventionSearch.Sighting>> seen = inPast(client, search, points, PromQl::selector);
+    return (step == grid.stepSeconds()
+            ? seen
+            : seen.flatMap(found -> with(found, inPast(client, search, end, PromQl::selector)))
+                .flatMap(found -> {
+                  int first =
+                      (int) Math.ceilDiv(since(found, grid) - points.startEpochSecond(), step);
+                  TimeGrid before = points.part(0, Math.max(0, first) + 1);
+                  return first <= 0
+                      ? Uni.createFrom().item(found)
+                      : with(
+                          found, inPast(client, search, before, one -> PromQl.last(one, step, 0)));
+                }))
         .map(used ->
             new Past(
                 load.with(search.narrowed(used), load.spans()),
                 grid.part(
-                    Math.max(0, grid.nearestIndex(since(used, points) - step)), grid.length())));
+                    Math.max(0, grid.nearestIndex(since(used, grid) - step)), grid.length())));
+  }
+
+  private static <T> Uni<List<T>> with(List<T> known, Uni<List<T>> further) {
+    return further.map(more -> Stream.concat(known.stream(), more.stream()).toList());
   }
 
   /** Returns the first time with series; without any, the end of the grid. */
@@ -206,12 +218,10 @@ public final class ConventionFinder {
         .map(answer -> query.split().apply(answer).get(0));
   }
 
-  private static TimeGrid quarters(TimeGrid grid) {
+  private static TimeGrid multiples(TimeGrid grid, int step) {
     long seconds = grid.endEpochSecond() - grid.startEpochSecond();
     return TimeGrid.endingAt(
-        Instant.ofEpochSecond(grid.endEpochSecond()),
-        STEP_SECONDS,
-        (int) (seconds / STEP_SECONDS) + 1);
+        Instant.ofEpochSecond(grid.endEpochSecond()), step, (int) (seconds / step) + 1);
   }
 
   /** Returns the settings with the conventions that were found last, or else with all. */
