@@ -89,11 +89,17 @@ class OperatorCommandsTest {
   void nothingIsScaledDownUntilTheStoredCommandsAreRead() throws IOException {
     try (Scene scene = new Scene(Parts.fromSystemProperties(), "commands-unread")) {
       Path inPlaceOfTheFolder = scene.write("data", "");
-      Map<String, String> settings = new HashMap<>(new PlayedClock(scene, START).settings(STEP));
+      PlayedClock clock = new PlayedClock(scene, START);
+      Map<String, String> settings = new HashMap<>(clock.settings(STEP));
+      // The start waits for the database as long as it may.
+      settings.put("PRODUCTIFY_TEST_TIMEOUT_SECONDS", "");
       settings.put("OPTIMIZER_DECISIONS_URL", "jdbc:sqlite:" + scene.path("data/decisions.db"));
       OptimizerService optimizer = OptimizerService.start(scene, TOKEN, settings);
 
-      assertThat(count(optimizer, "shop")).isEqualTo(40);
+      for (int step = 0; step < 10; step++) {
+        assertThat(count(optimizer, "shop")).isEqualTo(40);
+        clock.advance(STEP);
+      }
       assertThat(optimizer.ask("/commands").toString()).contains("read its database");
 
       Files.delete(inPlaceOfTheFolder);

@@ -6,12 +6,14 @@ import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.source.FoundLoad;
 import io.productify.optimizer.load.source.LoadSource.Convention;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The coarse past of all loads of a source, which is read when the first of them is asked for.
@@ -19,7 +21,7 @@ import java.util.stream.Collectors;
  */
 final class LoadOverview {
 
-  /** A number that divides no day, so that all times of the day are looked at. */
+  /** Two weeks then have points at all times of the day. */
   private static final int POINTS_OF_A_PERIOD = 97;
 
   private final PrometheusLoads loads;
@@ -45,11 +47,15 @@ final class LoadOverview {
         loads, grid, (_, each) -> Optional.of(loads.rateQuery(each, grid.stepSeconds())));
   }
 
-  static LoadOverview ofReplicas(PrometheusLoads loads, TimeGrid period) {
-    int step = Math.ceilDiv(period.length() * period.stepSeconds(), POINTS_OF_A_PERIOD);
-    long start = period.endEpochSecond() - (long) step * (POINTS_OF_A_PERIOD - 1);
-    return new LoadOverview(
-        loads, new TimeGrid(start, step, POINTS_OF_A_PERIOD), loads::replicasQuery);
+  /** Returns those of some points of a period, and of its end. */
+  static List<LoadOverview> ofReplicas(PrometheusLoads loads, TimeGrid period) {
+    int apart = Math.ceilDiv(period.length(), POINTS_OF_A_PERIOD);
+    Instant end = Instant.ofEpochSecond(period.endEpochSecond());
+    return Stream.of(
+            period.part(period.length() - 1, period.length()),
+            TimeGrid.endingAt(end, apart * period.stepSeconds(), period.length() / apart))
+        .map(points -> new LoadOverview(loads, points, loads::replicasQuery))
+        .toList();
   }
 
   /** Returns the points of a load. Its conventions count the same, so the highest one applies. */

@@ -167,9 +167,12 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
 
   @Override
   public Predicate<FoundLoad> withOwnReplicas(TimeGrid period) {
-    LoadOverview overview = LoadOverview.ofReplicas(new PrometheusLoads(client, settings), period);
+    List<LoadOverview> all = LoadOverview.ofReplicas(new PrometheusLoads(client, settings), period);
     return load ->
-        overview.of(load).map(counts -> Arrays.stream(counts).anyMatch(n -> n > 1)).orElse(true);
+        all.stream()
+            .map(overview -> overview.of(load))
+            .anyMatch(read ->
+                read.stream().allMatch(counts -> Arrays.stream(counts).anyMatch(n -> n > 1)));
   }
 
   @Override

@@ -66,7 +66,7 @@ record QueryResults(Scrapes scrapes) {
       // Traefik's router, by the label service.
       case "convention 1" ->
           one(at ->
-              scrapes.sum(proxy -> Double.isNaN(proxy[REQUESTS].at(at)) ? Double.NaN : STATUSES));
+              scrapes.sum(proxy -> isPresent(proxy[REQUESTS], at, span) ? STATUSES : Double.NaN));
       case "pfy_total_requests",
           "pfy_response_time_seconds_count",
           "http_server_requests_seconds_count",
@@ -129,6 +129,11 @@ record QueryResults(Scrapes scrapes) {
       case "failed", "queued" -> whileKnown(Gauge.CPU_PERCENT, 0);
       default -> List.of();
     };
+  }
+
+  /** Without a span, the series must have a sample at that moment. */
+  private static boolean isPresent(TimeSeries series, long at, int span) {
+    return span == 0 ? !Double.isNaN(series.at(at)) : series.range(at, span).findAny().isPresent();
   }
 
   static List<Result> one(LongToDoubleFunction value) {

@@ -132,7 +132,8 @@ class RealSimulatedAnswersTest {
             "outcome_replaced",
             "backfill_requests",
             "traefik_router_requests_total",
-            "replica rate",
+            "request rate",
+            "running",
             "latency seconds",
             "response seconds");
   }
