@@ -52,7 +52,10 @@ public final class CapacityLearner {
 
   private Capacity.Drop drop = new Capacity.Drop(0, 0, false);
 
-  /** The capacity before the open trial, during which it already follows the work of a request. */
+  /**
+   * The capacity before the open trial, during which it already follows the work of a request; 0 if
+   * it was a guess.
+   */
   private double beforeTheTrial;
 
   /** The samples since the last update of the estimate. */
@@ -270,7 +273,9 @@ public final class CapacityLearner {
     if (sample.requests() == 0 || !model.hasBegun()) {
       return Causes.NONE;
     }
-    beforeTheTrial = shortage.isOpen() ? beforeTheTrial : model.capacity(conditions);
+    if (!shortage.isOpen()) {
+      beforeTheTrial = basis() == Capacity.Basis.GUESS ? 0 : model.capacity(conditions);
+    }
     free = model.hasFreeRequests(sample);
 
     model =
@@ -590,9 +595,9 @@ public final class CapacityLearner {
         });
     limited = result.limited();
     if (model.trusted() < LARGE_FALL * before) {
-      // A further fall does not hide the one that the capacity has not recovered from.
+      // A guess cannot be lost, and a further fall does not hide the one that still lasts.
       drop =
-          isDropped(before, since) && !conditions.released()
+          beforeTheTrial == 0 || (isDropped(before, since) && !conditions.released())
               ? drop
               : new Capacity.Drop(since, Math.max(before, beforeTheTrial), conditions.released());
       curve.clear();

@@ -102,6 +102,20 @@ class CapacityLearnerTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"0, false", "40, true"})
+  void onlyACapacityThatWasServedCanBeLost(int healthySteps, boolean lost) {
+    tried(healthySteps, 2, 0, 0.1);
+    int replicas = 2;
+    for (int step = 0; step < 60; step++) {
+      replicas = Math.max(replicas, tried(1, replicas, Math.max(0, 1 - replicas / 5.0), 0.1));
+    }
+
+    Capacity learned = learner.capacity(conditions(), Double.POSITIVE_INFINITY, now).orElseThrow();
+    assertThat(learned.requestsPerSecond()).isLessThan(150);
+    assertThat(learned.drop().isPresent()).isEqualTo(lost);
+  }
+
+  @ParameterizedTest
   @CsvSource({"0.005, 10", "0.1, 13"})
   void aTrialIsInProportionToItsHarm(double failedShare, int replicas) {
     tried(40, 8, 0, 0.1);
