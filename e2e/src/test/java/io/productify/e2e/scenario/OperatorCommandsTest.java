@@ -91,8 +91,8 @@ class OperatorCommandsTest {
       Path inPlaceOfTheFolder = scene.write("data", "");
       PlayedClock clock = new PlayedClock(scene, START);
       Map<String, String> settings = new HashMap<>(clock.settings(STEP));
-      // The start waits for the database as long as it may.
-      settings.put("PRODUCTIFY_TEST_TIMEOUT_SECONDS", "");
+      // The start waits so long for the database. A late plan keeps the count too.
+      settings.put("OPTIMIZER_REQUEST_TIMEOUT_MS", "5000");
       settings.put("OPTIMIZER_DECISIONS_URL", "jdbc:sqlite:" + scene.path("data/decisions.db"));
       OptimizerService optimizer = OptimizerService.start(scene, TOKEN, settings);
 
