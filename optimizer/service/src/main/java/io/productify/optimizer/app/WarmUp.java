@@ -56,7 +56,7 @@ record WarmUp(PlanningDispatcher everything, MetricsSource source, PlanningBeans
     CompletionStage<MetricsReading> read =
         source.read(new MetricsQuery(nobody, 1, clock.instant()));
     read.whenComplete((reading, failure) -> tell(config, failure));
-    // Where plans wait for their fits, nobody counts on their time.
+    // Without background fits, a first plan is slow in any case.
     if (config.backgroundFits()) {
       dryRuns.run();
     }

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  */
 final class LoadOverview {
 
-  /** Two weeks then have points at all times of the day. */
+  /** About so many points of a period are read, at different times of the day. */
   private static final int POINTS_OF_A_PERIOD = 97;
 
   private final PrometheusLoads loads;
@@ -47,7 +47,7 @@ final class LoadOverview {
         loads, grid, (_, each) -> Optional.of(loads.rateQuery(each, grid.stepSeconds())));
   }
 
-  /** Returns those of some points of a period, and of its end. */
+  /** Returns the replica counts at the end of a period, and at some points within it. */
   static List<LoadOverview> ofReplicas(PrometheusLoads loads, TimeGrid period) {
     int apart = Math.ceilDiv(period.length(), POINTS_OF_A_PERIOD);
     Instant end = Instant.ofEpochSecond(period.endEpochSecond());

@@ -62,7 +62,8 @@ public final class PrometheusLoads implements FoundLoad.Finder, AutoCloseable {
   private static final String INSTANCE = "instance";
 
   /**
-   * Keeps an answer about thousands of loads small. VictoriaMetrics would also move more points.
+   * Keeps the answer for thousands of loads small. From 50 points on, VictoriaMetrics may also
+   * shift their times.
    */
   private static final int PART_POINTS = 49;
 

@@ -595,7 +595,7 @@ public final class CapacityLearner {
         });
     limited = result.limited();
     if (model.trusted() < LARGE_FALL * before) {
-      // A guess cannot be lost, and a further fall does not hide the one that still lasts.
+      // Correcting a guess is no fall, and a further fall does not hide an earlier one.
       drop =
           beforeTheTrial == 0 || (isDropped(before, since) && !conditions.released())
               ? drop

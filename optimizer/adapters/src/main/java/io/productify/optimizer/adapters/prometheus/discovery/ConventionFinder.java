@@ -30,7 +30,10 @@ public final class ConventionFinder {
   /** A window is looked at every quarter of an hour. */
   private static final int STEP_SECONDS = 900;
 
-  /** A history is looked at so often. Two weeks then have points at all times of the day. */
+  /**
+   * The most points at which a history is searched. With a prime number, they fall on different
+   * times of the day.
+   */
   private static final int SEARCHED_POINTS = 97;
 
   /**

@@ -180,9 +180,10 @@ public record ModelQueries(SourceQueries load) {
   }
 
   /**
-   * Returns the servers of separate prefill and decode pools. With any connector, the first stop
-   * after one token, and the others get their prompts from outside. Either alone is a classifier or
-   * an external cache. The totals since their start also show that at night.
+   * Returns the servers of separate prefill and decode pools. Prefill servers generate one token
+   * for each request, and decode servers get their prompts from outside. A model must have both,
+   * because a classifier does the first, and a server with an external cache the second. The query
+   * compares totals and not rates, so that it also works while no requests come.
    */
   public static Optional<String> inPools(
       Convention convention, List<LabelMatcher> matchers, Grouping models) {

@@ -27,7 +27,7 @@ final class FirstReadings implements Batches.Reader<MetricsQuery, Boolean> {
   /** A caller that asks every minute gets its batch within this time. */
   private static final Duration BACKLOG = Duration.ofMinutes(2);
 
-  /** A store that has answered nothing for so long is not merely busy. */
+  /** If Prometheus has answered nothing for this long, a timeout is reported as an error. */
   private static final Duration SILENCE = Duration.ofSeconds(15);
 
   private final ReadingQueue queue;
