@@ -58,6 +58,8 @@ class RealAllocationsTest {
       task(series, group, "old", 20);
       task(series, group, "hot", 170);
     }
+    task(series, "unlimited", "a", 95);
+    task(series, "unlimited", "b", 130);
     series
         .gauge(of("complete", "stopped", "hot"), 1)
         .gauge(of("failed", "failed", "hot"), 1)
@@ -69,6 +71,8 @@ class RealAllocationsTest {
         .gauge(of("memory_allocated", "raw", "a"), 64)
         .gauge(of("memory_max_allocated", "raw", "a"), 512)
         .gauge(of("memory_rss", "raw", "a"), 128)
+        .gauge(of("memory_allocated", "unlimited", "a").replace("server", "proxy"), 100)
+        .gauge(of("memory_usage", "unlimited", "a").replace("server", "proxy"), 40)
         .gauge(of("cpu_allocated", "spiky", "a"), 100)
         .sample(of("cpu_total_ticks", "spiky", "a"), -20, 10)
         .sample(of("cpu_total_ticks", "spiky", "a"), -5, 110)
@@ -149,6 +153,15 @@ class RealAllocationsTest {
   @Test
   void theMemoryOfRawExecIsItsRssAndTheLimitIsMemoryMax() {
     assertThat(read("raw", WARM_UP)).containsEntry(Signal.MAX_LIMIT_MEMORY, 25.0);
+  }
+
+  @Test
+  void aTaskThatExceedsItsMemoryHasNoLimitButOtherTasksKeepTheirs() {
+    assertThat(read("unlimited", WARM_UP))
+        .containsKey(Signal.MAX_CPU)
+        .doesNotContainKeys(Signal.AVERAGE_LIMIT_MEMORY, Signal.MAX_LIMIT_MEMORY);
+    assertThat(read(new ScalingTarget("unlimited", "shop", ""), WARM_UP))
+        .containsEntry(Signal.MAX_LIMIT_MEMORY, 40.0);
   }
 
   @Test

@@ -185,6 +185,16 @@ class RealCpuTest {
                 name.equals("shop") ? 0 : 9);
       }
     }
+    for (int used : List.of(190, 260)) {
+      String allocation =
+          "{namespace=default,job=unlimited,task_group=web,task=server,alloc_id=u%d}"
+              .formatted(used);
+      series
+          .gauge("nomad_client_allocs_cpu_total_ticks" + allocation, 500)
+          .gauge("nomad_client_allocs_cpu_allocated" + allocation, 1000)
+          .gauge("nomad_client_allocs_memory_rss" + allocation, used)
+          .gauge("nomad_client_allocs_memory_allocated" + allocation, 200);
+    }
     String stopped = "{namespace=default,job=cart,task_group=web,task=server,alloc_id=stopped}";
     series
         .gauge("nomad_client_allocs_cpu_total_ticks" + stopped, 900)
@@ -288,6 +298,16 @@ class RealCpuTest {
 
       assertThat(window.level(Series.MEMORY_SHARE)).contains(0.75);
       assertThat(window.median(Series.RESTARTS, 1)).contains(1.0);
+    }
+  }
+
+  @Test
+  void aTaskOfNomadThatExceedsItsMemoryHasNoLimit() {
+    try (PrometheusMetricsSource source = source()) {
+      MetricsWindow window = window(source, target(Orchestrator.NOMAD, "unlimited"), NOW);
+
+      assertThat(window.median(Series.READY_REPLICAS, 1)).contains(2.0);
+      assertThat(window.level(Series.MEMORY_SHARE)).isEmpty();
     }
   }
 

@@ -151,6 +151,10 @@ public final class CpuSeries {
     return Optional.of(members).filter(any -> !isCut());
   }
 
+  boolean isOfNomad() {
+    return orchestrator == Orchestrator.NOMAD;
+  }
+
   Grouping grouping() {
     return members.grouping();
   }

@@ -8,10 +8,12 @@ import io.productify.optimizer.load.TimeGrid;
 import io.productify.optimizer.load.replicas.Replica;
 import io.productify.optimizer.load.replicas.ReplicaSeries;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -72,8 +74,31 @@ public record ReplicaQueries(CpuSeries series, RateSpans spans) {
   public Map<String, Map<String, Replica.Size>> sizesOf(PrometheusAnswer answer) {
     Map<String, Map<String, Replica.Size>> sizes = new HashMap<>();
     byReplica(answer)
-        .forEach((name, own) -> sizes.put(name, byContainer(own, all -> size(answer.with(all)))));
+        .forEach((name, own) ->
+            sizes.put(name, new HashMap<>(byContainer(own, all -> size(answer.with(all))))));
+    if (series.isOfNomad()) {
+      dropExceededLimits(sizes.values());
+    }
     return sizes;
+  }
+
+  /**
+   * Nomad has no series for {@code memory_max = -1}, so the reserved memory looks like the limit. A
+   * task that exceeds it in one replica has no limit in any.
+   */
+  private static void dropExceededLimits(Collection<Map<String, Replica.Size>> replicas) {
+    Set<String> unlimited =
+        replicas.stream()
+            .flatMap(tasks -> tasks.entrySet().stream())
+            .filter(task -> task.getValue().memoryShare() > 1)
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
+    for (Map<String, Replica.Size> tasks : replicas) {
+      tasks.replaceAll((task, size) ->
+          unlimited.contains(task)
+              ? new Replica.Size(size.request(), size.limit(), Double.NaN)
+              : size);
+    }
   }
 
   private static Replica.Size size(PrometheusAnswer container) {

@@ -99,9 +99,11 @@ record AllocationQueries(SignalSettings settings, NomadSeries nomad, int spanSec
                 series(SignalSeries.MEMORY_MAX),
                 nomad.ofTask(MetricNames.ALLOCS_MEMORY_ALLOCATED),
                 MOST_BYTES_OF_A_LIMIT);
+    // No series tells of memory_max = -1, but a task that exceeds its limit evidently has none.
     both(
         queries,
-        warm.apply("100 * %s /%s(%s)".formatted(used, SAME_TASK, limit)),
+        "%1$s unless on (task) (%1$s) > 100"
+            .formatted(warm.apply("100 * %s /%s(%s)".formatted(used, SAME_TASK, limit))),
         Signal.AVERAGE_LIMIT_MEMORY,
         Signal.MAX_LIMIT_MEMORY);
     both(
