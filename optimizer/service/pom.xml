@@ -186,7 +186,9 @@
               <skipTests>false</skipTests>
               <!-- Quarkus would build their applications before JUnit sees their tags. -->
               <excludes>
+                <exclude>**/DecisionsHttpTest.java</exclude>
                 <exclude>**/DriftScenarioTest.java</exclude>
+                <exclude>**/LateAnswerTest.java</exclude>
                 <exclude>**/RealMicrometerTest.java</exclude>
                 <exclude>**/*$*</exclude>
               </excludes>

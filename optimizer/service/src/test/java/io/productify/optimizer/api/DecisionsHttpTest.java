@@ -34,11 +34,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The decision log of a running service, over HTTP and from the command line. */
+@Tag("slow")
 @QuarkusTest
 @TestProfile(DecisionsHttpTest.OnRecordedWindows.class)
 class DecisionsHttpTest {

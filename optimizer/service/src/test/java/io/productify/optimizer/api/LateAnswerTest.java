@@ -33,11 +33,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The time limits of the service, whose timers expire only on command. */
+@Tag("slow")
 @QuarkusTest
 @TestProfile(LateAnswerTest.Impatient.class)
 @WithTestResource(StubbedPrometheus.class)

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.service.BrokerProfile;
 import java.util.Collections;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -46,6 +47,7 @@ class BrokerTest {
 
   @ParameterizedTest
   @CsvSource({"length, true", "length, false", "ttl, true", "ttl, false"})
+  @Tag("slow")
   void aLimitThatHidesTheArrivalsIsWorkedOff(String limit, boolean countsArrivals) {
     Run run = settled(queue("5m", limited(limit, countsArrivals)));
     run.play("6m", SURGE.of(3));
@@ -96,6 +98,7 @@ class BrokerTest {
 
   @ParameterizedTest
   @CsvSource({"0, true", "0, false", "2, true", "2, false"})
+  @Tag("slow")
   void noOrderForABatchIsCancelled(int trickle, boolean typed) {
     Scenario scenario =
         queue("10m", new BrokerProfile())
@@ -200,6 +203,7 @@ class BrokerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {30, 60})
+  @Tag("slow")
   void theWaitForASlowCommitIsNoBacklog(int seconds) {
     Run run =
         queue("5m", kafka().commitsEvery(seconds)).load(second -> 40).earlierCount(12).start();
@@ -212,6 +216,7 @@ class BrokerTest {
   }
 
   @Test
+  @Tag("slow")
   void aSlowerTimeIsUnlearnedAlsoWhenItHasSpentTheErrorBudget() {
     Run run = settled(queue("1m", new BrokerProfile().lengthLimit(500)));
     run.play("40m", RELEASE.of(0.3).lasting("40m"));
@@ -222,6 +227,7 @@ class BrokerTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void manyDelayedItemsHideNoShortageAtALengthLimit(boolean countsArrivals) {
     Run run =
         settled(queue("2m", new BrokerProfile().lengthLimit(1000).countsArrivals(countsArrivals)));

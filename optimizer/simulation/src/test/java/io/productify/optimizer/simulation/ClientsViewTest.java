@@ -73,6 +73,7 @@ class ClientsViewTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"30s", "2m", "6m"})
+  @Tag("slow")
   void itsBurstsBuyNoMore(String length) {
     IntStream.range(1, 7)
         .forEach(i ->
@@ -112,6 +113,7 @@ class ClientsViewTest {
 
   @ParameterizedTest
   @CsvSource({"SURGE, 3, true", "SURGE, 3, false", "SURGE, 1.7, true", "RELEASE, 0.4, true"})
+  @Tag("slow")
   void replicasThatShedGetHelpAndTheirRefusalsAreBad(Fault fault, double amount, boolean learns) {
     service.queue(4).sheds(true);
     Run shop =
@@ -134,6 +136,7 @@ class ClientsViewTest {
   /** Their last few refusals a second are within the noise of the rate limiter. */
   @ParameterizedTest
   @CsvSource({"SURGE, 3", "RELEASE, 0.4"})
+  @Tag("slow")
   void aRateLimiterDoesNotHideThem(Fault fault, double amount) {
     service.queue(4).sheds(true);
     Run shop =
@@ -148,6 +151,7 @@ class ClientsViewTest {
   }
 
   @Test
+  @Tag("slow")
   void theCapacityDoesNotRiseIntoThem() {
     service.queue(2).sheds(true);
 
@@ -157,6 +161,7 @@ class ClientsViewTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.002, 0.05})
+  @Tag("slow")
   void browsersThatLeaveAreNotBadButTimeoutsBesideThemAre(double share) {
     service.queue(ServiceProfile.UNBOUNDED).clientsLeave(share);
     Timeline calm = typed().start().play("1h");
@@ -169,6 +174,7 @@ class ClientsViewTest {
 
   @ParameterizedTest
   @CsvSource({"15, 8", "30, 0", "60, 20"})
+  @Tag("slow")
   void timeoutsCountAtAnyIntervalAndWithLateSamples(int interval, int late) {
     service.queue(ServiceProfile.UNBOUNDED);
 

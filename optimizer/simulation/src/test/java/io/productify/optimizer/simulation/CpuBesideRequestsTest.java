@@ -85,6 +85,7 @@ class CpuBesideRequestsTest {
   /** Most of the response time is a wait that holds no worker, so it hardly shows the release. */
   @Test
   @Tag("slow")
+  @Tag("nightly")
   void aSlowerReleaseIsKnownAtNight() {
     Function<Boolean, Timeline> morning =
         withCpu -> {

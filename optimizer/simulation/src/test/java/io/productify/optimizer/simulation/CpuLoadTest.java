@@ -78,6 +78,7 @@ class CpuLoadTest {
   /** The pool is full at 0.2 of the 2 cores, and an HPA kept it half busy. */
   @Test
   @Tag("slow")
+  @Tag("nightly")
   void theCeilingIsWhatReplicasHaveRunAtAndPlansDoNotLowerIt() {
     Run run =
         service(new CpuProfile().perWorker(0.05)).load(Scenario.shop(60)).history("25h").start();
@@ -218,6 +219,7 @@ class CpuLoadTest {
   }
 
   @Test
+  @Tag("slow")
   void noCountFallsWhileANodeIsNotScraped() {
     Run run = at80(new CpuProfile().withoutReadiness()).proxies(2).start();
     int usual = run.play("30m").lastCount();

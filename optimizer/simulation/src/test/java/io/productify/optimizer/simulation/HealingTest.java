@@ -125,6 +125,7 @@ class HealingTest {
    */
   @Test
   @Tag("slow")
+  @Tag("nightly")
   void errorsAtAnyLoadChangeTheReplicaHoursByAtMostFivePercent() {
     double[] shares = {0.001, 0.003, 0.02, 0.1, 0.3};
     double[] ratios =
@@ -149,6 +150,7 @@ class HealingTest {
   @ParameterizedTest
   @MethodSource("errors")
   @Tag("slow")
+  @Tag("nightly")
   void soTheyDoForASingleServiceWheneverTheyBegin(double share, boolean later) {
     ServiceProfile service = new ServiceProfile().workers(4, 1).timeout(20);
     Scenario scenario = new Scenario().service(service);
@@ -166,6 +168,7 @@ class HealingTest {
    */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("slow")
   void aServiceThatStartsFourTimesTooLargeIsNearItsNeedAfterTwoHours(long seed) {
     RandomScenario drawn = new RandomScenario(seed, true);
     int need =

@@ -93,6 +93,7 @@ class InsideCountersTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"2m", "30m"})
+  @Tag("slow")
   void replicasThatWereFullGetMoreUntilTheLoadStopsGrowing(String history) {
     Run run = on(3).history(history).start();
     run.play("10m");
@@ -147,6 +148,7 @@ class InsideCountersTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.02, 0.5, 0.99, 1})
+  @Tag("slow")
   void aFailingDependencyGetsOneTrialAndLeavesNoReplica(double share) {
     Timeline played =
         on(9).start().play("30m", Fault.FAILING_DEPENDENCY.of(share).at("2m").lasting("20m"));

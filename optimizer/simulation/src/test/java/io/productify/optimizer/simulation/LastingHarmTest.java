@@ -85,6 +85,7 @@ class LastingHarmTest {
   }
 
   @Test
+  @Tag("slow")
   void anOptimizerThatStartsWithoutTheStoreOverwritesNothing() {
     Run shop = new Scenario().limits(5, 100).start();
     double learned = shop.play("2h", SURGE.of(0.1).at("100m")).capacity();
@@ -99,6 +100,7 @@ class LastingHarmTest {
   /** One of these requests gets the verdict of the trial. */
   @ParameterizedTest
   @ValueSource(strings = {"90s", "120s", "150s", "180s"})
+  @Tag("slow")
   void aLateRequestBooksNothingTwice(String late) {
     Run shop = new Scenario().start();
     shop.play("10m");
@@ -224,6 +226,7 @@ class LastingHarmTest {
 
   @ParameterizedTest
   @CsvSource({"false, 15, 30", "true, 3, 3"})
+  @Tag("slow")
   void aSurgeIsAnsweredInOneOrderWithinATypedRamp(boolean typed, int least, int most) {
     Run shop =
         (typed ? new Scenario().policy(Parameter.MAX_SCALE_UP, 3) : new Scenario())
@@ -282,6 +285,7 @@ class LastingHarmTest {
   }
 
   @Test
+  @Tag("slow")
   void aSavedCapacityThatIsFarTooLowIsOnlyAStartingPoint() {
     Run shop = new Scenario().earlierCount(60).loadTested().start();
     shop.installation()

@@ -112,6 +112,7 @@ class LearnedCapacityTest {
   }
 
   @Test
+  @Tag("slow")
   void errorsThatEndBeforeTheReplicasOfTheirTrialComeChangeNothing() {
     Run shop = shop(ReplicaKind.POOL, 35).start();
     double before = shop.play("3h").capacity();

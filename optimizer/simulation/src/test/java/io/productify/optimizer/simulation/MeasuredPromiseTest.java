@@ -14,6 +14,7 @@ import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ReplicaKind;
 import java.util.function.LongSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ class MeasuredPromiseTest {
   private final Scenario scenario = new Scenario().earlierCount(10);
 
   @Test
+  @Tag("slow")
   void aRateThatNoReplicaHasHadIsCalledAnEstimate() {
     Run run =
         new Scenario()
@@ -123,6 +125,7 @@ class MeasuredPromiseTest {
   }
 
   @Test
+  @Tag("slow")
   void aQuietServiceIsSavedAtLeastHourlyAndNotWithEveryPlan() {
     Run shop =
         scenario.limits(10, 10).policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 16).start();

@@ -78,6 +78,7 @@ class MeasuredUtilizationTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "STATED.*")
+  @Tag("slow")
   void aStatedLimitIsReachedWithinHalfAnHour(Limit limit) {
     Timeline played = limit.scenario().start().play("30m");
 

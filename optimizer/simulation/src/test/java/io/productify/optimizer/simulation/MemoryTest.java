@@ -6,6 +6,7 @@ import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.MemoryProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sixteen replicas serve 100 requests/s. Their workers would allow seven. */
@@ -39,6 +40,7 @@ class MemoryTest {
   }
 
   @Test
+  @Tag("slow")
   void memoryThatRisesStopsTheProbesBeforeADeath() {
     Timeline hour = anHour(measured(RISING));
 
@@ -47,6 +49,7 @@ class MemoryTest {
   }
 
   @Test
+  @Tag("slow")
   void aHeapThatIsAlwaysFullIsNoObstacle() {
     assertThat(anHour(measured(new MemoryProfile(0.95, Double.POSITIVE_INFINITY))).lastCount())
         .isLessThanOrEqualTo(9);

@@ -18,6 +18,7 @@ class NodesOnDemandTest {
   @ParameterizedTest
   @ValueSource(ints = {210, 480})
   @Tag("slow")
+  @Tag("nightly")
   void theDailyRiseLosesNothingFromTheThirdDayOn(int nodeSeconds) {
     Run shop =
         new Scenario()

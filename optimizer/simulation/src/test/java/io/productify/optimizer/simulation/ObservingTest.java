@@ -77,6 +77,7 @@ class ObservingTest {
   }
 
   @Test
+  @Tag("slow")
   void itLearnsFromTheHpaWithoutAProbeAndKeepsThePromiseInTheTakeover() {
     policy.put(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 14.4);
     Run shop =

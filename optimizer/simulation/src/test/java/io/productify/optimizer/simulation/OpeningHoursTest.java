@@ -19,6 +19,7 @@ class OpeningHoursTest {
 
   @Test
   @Tag("slow")
+  @Tag("nightly")
   void fromTheThirdMorningOnTheReplicasRunBeforeTheLoadIsThere() {
     Run shop = shop().coarse(ReplicaKind.SHEDDING).startup(300).start();
     assertThat(shop.play("9h").good()).as("the first morning").isLessThan(99.9);

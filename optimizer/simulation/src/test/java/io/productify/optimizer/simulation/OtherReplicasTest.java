@@ -58,12 +58,14 @@ class OtherReplicasTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void anEvictedPodIsNoSize(boolean readiness) {
     assertLikeTheControl(CpuProfile::withAnEvictedPod, readiness);
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void aRestartedContainerIsYoungAgain(boolean readiness) {
     assertLikeTheControl(
         cpu -> cpu.restartsInPlace().burnsAtStart(2),
@@ -81,6 +83,7 @@ class OtherReplicasTest {
   }
 
   @Test
+  @Tag("slow")
   void lateSamplesDoNotBringASecondClusterBack() {
     assertLikeTheControl(
         cpu -> cpu.namesakes(40, 1.5), false, Fault.LATE_SCRAPES.of(200).lasting("7m"));

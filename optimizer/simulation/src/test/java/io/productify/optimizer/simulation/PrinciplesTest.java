@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import io.productify.optimizer.simulation.fault.Event;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ServiceProfile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +44,7 @@ class PrinciplesTest {
   }
 
   @Test
+  @Tag("slow")
   void anOutageKeepsNoServiceAtAMaximumThatLeavesATrialLittleRoom() {
     service.failsFast();
     Run shop = scenario.limits(2, 10).loadTested().start();
@@ -66,6 +68,7 @@ class PrinciplesTest {
   }
 
   @Test
+  @Tag("slow")
   void afterASmallerPoolTheCountDoesNotReturnToOneThatHasFailed() {
     service.workers(20, 1).queue(0);
     Run shop = scenario.start();
@@ -83,6 +86,7 @@ class PrinciplesTest {
   }
 
   @Test
+  @Tag("slow")
   void aHarmThatEndsBeforeTheReplicasComeTakesNoCapacity() {
     service.queue(4);
     Run shop = scenario.startup(180).start();
@@ -95,6 +99,7 @@ class PrinciplesTest {
   /** 30 % of the requests fail in five of the 30 minutes. */
   @ParameterizedTest
   @CsvSource({"5, 0, 40", "5, 13, 40", "15, 0, 40", "5, 13, 20"})
+  @Tag("slow")
   void samplesThatComeLateHideNoLoss(int scrapeSeconds, int offsetSeconds, int lateSeconds) {
     Timeline all =
         scenario
@@ -124,6 +129,7 @@ class PrinciplesTest {
   }
 
   @Test
+  @Tag("slow")
   void aLoadTestOnACachedPageTeachesNothing() {
     Run shop = scenario.start();
     double before = shop.play("1h").capacity();
@@ -154,6 +160,7 @@ class PrinciplesTest {
 
   @ParameterizedTest
   @ValueSource(doubles = {0.5, 1})
+  @Tag("slow")
   void aStartInAnOutageKeepsTheCount(double failing) {
     service.failsFast();
     Run shop =
@@ -178,6 +185,7 @@ class PrinciplesTest {
 
   @ParameterizedTest
   @EnumSource(names = {"ROLLOUT", "REPLICA_CRASH"})
+  @Tag("slow")
   void theLossesOfARolloutOrACrashRaiseTheMargin(Fault fault) {
     service.warmUp(90);
     Run shop = scenario.loadTested().start();
@@ -200,6 +208,7 @@ class PrinciplesTest {
   }
 
   @Test
+  @Tag("slow")
   void theSlownessOfARolloutThatTheCallerTellsOfBuysNoReplica() {
     service.warmUp(90).queue(ServiceProfile.UNBOUNDED).timeout(600);
     scenario.limits(10, 100);

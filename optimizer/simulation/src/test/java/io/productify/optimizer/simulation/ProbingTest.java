@@ -49,6 +49,7 @@ class ProbingTest {
   }
 
   @Test
+  @Tag("slow")
   void anEventLoopWhoseRequestsMostlyWaitElsewhereShrinksToo() {
     service.workers(1, 0.03).awaits(0.08).queue(ServiceProfile.UNBOUNDED);
     Timeline all = scenario.load(second -> 48).earlierCount(12).start().play("1h");
@@ -125,6 +126,7 @@ class ProbingTest {
 
   @ParameterizedTest
   @CsvSource({"0, 10", "2, 12", "50%, 15", "1 %, 11"})
+  @Tag("slow")
   void spareReplicasComeOnTopOfThePlan(String spare, int count) {
     Timeline all =
         scenario

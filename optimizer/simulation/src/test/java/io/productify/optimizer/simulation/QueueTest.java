@@ -194,6 +194,7 @@ class QueueTest {
   }
 
   @Test
+  @Tag("slow")
   void itemsThatBecomeSlowerDuringATrialStillGetTheirWorkers() {
     Timeline slower =
         settled(queue("2m")).play("12m", RELEASE.of(0.5), RELEASE.of(0.25).at("100s"));

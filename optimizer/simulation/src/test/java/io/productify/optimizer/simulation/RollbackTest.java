@@ -123,6 +123,7 @@ class RollbackTest {
   }
 
   @Test
+  @Tag("slow")
   void repeatedFailuresOfADependencyAtNightDoNotRaiseTheCountOfTheDay() {
     Scenario scenario =
         typed(13.5).service(new ServiceProfile().retries(3)).with(SURGE.of(0.1).lasting("100m"));
@@ -139,6 +140,7 @@ class RollbackTest {
   }
 
   @Test
+  @Tag("slow")
   void whileManyRequestsFailNoReplicaGoes() {
     Timeline all = typed(160).with(FAILING_DEPENDENCY.of(0.3).at("7m")).start().play("2h");
 

@@ -146,6 +146,7 @@ class ScaleUpCasesTest {
   /** More replicas lengthen the queue at the database, until every request times out. */
   @ParameterizedTest
   @ValueSource(ints = {45, 50})
+  @Tag("slow")
   void replicasThatTurnAPartialLossIntoAnOutageGoAgain(int databaseLimit) {
     Run run = new Scenario().onKubernetes().load(second -> 60).history("20m").start();
     run.play("15m");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.service.ReplicaKind;
 import io.productify.optimizer.simulation.service.ServiceProfile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class VanishedLoadTest {
   }
 
   @Test
+  @Tag("slow")
   void theUsualCountStaysAlsoThroughACrashAndServesTheLoadThatReturns() {
     Run shop = drained(45);
     int usual = shop.play("2h").lastCount();
@@ -59,6 +61,7 @@ class VanishedLoadTest {
 
   @ParameterizedTest
   @CsvSource({"0s, false", "10m, false", "3h, true"})
+  @Tag("slow")
   void oneSettingChangesTheHour(String hold, boolean stays) {
     scenario.policy(Parameter.VANISHED_LOAD_HOLD, hold);
     Run shop = drained(600);

@@ -20,9 +20,17 @@ public enum Store {
     this.program = program;
   }
 
-  /** Returns all with {@code -Dstores}, after {@code e2e/parts stores}; else Prometheus 2. */
+  /**
+   * Returns Prometheus 2 by default. {@code -Dstores} adds those of {@code e2e/parts stores}, and
+   * {@code -Dtests.thorough} then also that of {@code e2e/parts thanos}.
+   */
   public static List<Store> tested() {
-    return System.getProperty("stores") == null ? List.of(PROMETHEUS_2) : List.of(values());
+    if (System.getProperty("stores") == null) {
+      return List.of(PROMETHEUS_2);
+    }
+    return System.getProperty("tests.thorough") == null
+        ? List.of(PROMETHEUS_2, PROMETHEUS_3, VICTORIA_METRICS)
+        : List.of(values());
   }
 
   /** Returns the command of a program that stands before the store; none for most. */

@@ -43,6 +43,7 @@ class AssistSearchTest {
 
   @Test
   @Tag("slow")
+  @Tag("nightly")
   void clientsLoseNoMoreThanUnderTheHpaAlone() {
     long first = Long.getLong("simulation.seed", 1);
     List<Pair> pairs =

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class BaselinesTest {
   }
 
   @Test
+  @Tag("slow")
   void aServiceThatRetriesKeepDownOnTheHighestCountIsHopeless() {
     ServiceProfile service =
         new ServiceProfile().queue(ServiceProfile.UNBOUNDED).retries(2).worksForLeftClients(true);

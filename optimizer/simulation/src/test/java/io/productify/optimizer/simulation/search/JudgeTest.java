@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongToIntFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ class JudgeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"NO_LASTING_HARM", "NO_HARM_OF_ITS_OWN", "NO_LASTING_WASTE"})
+  @Tag("slow")
   void aRightCountPasses(Property property) {
     assertThat(judge(40, second -> 4).violation(property)).isEmpty();
   }
@@ -88,6 +90,7 @@ class JudgeTest {
   /** An HPA at 50 % runs five or six replicas. */
   @ParameterizedTest
   @CsvSource({"6, false", "9, true"})
+  @Tag("slow")
   void withoutALimitOnlyMoreThanTheEarlierHpaIsWaste(int replicas, boolean fails) {
     assertThat(judge(40, second -> replicas).violation(Property.NO_LASTING_WASTE).isPresent())
         .isEqualTo(fails);
@@ -105,6 +108,7 @@ class JudgeTest {
 
   @ParameterizedTest
   @EnumSource(names = {"RELEASE", "SMALLER_POOL"})
+  @Tag("slow")
   void aLastingChangeRaisesTheNeed(Fault change) {
     World world = world(40).with(List.of(change.of(0.5).at("1h")));
 
