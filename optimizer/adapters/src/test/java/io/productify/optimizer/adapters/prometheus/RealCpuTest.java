@@ -306,7 +306,7 @@ class RealCpuTest {
     try (PrometheusMetricsSource source = source()) {
       MetricsWindow window = window(source, target(Orchestrator.NOMAD, "unlimited"), NOW);
 
-      assertThat(window.median(Series.READY_REPLICAS, 1)).contains(2.0);
+      assertThat(window.median(Series.MEASURED_REPLICAS, 1)).contains(2.0);
       assertThat(window.level(Series.MEMORY_SHARE)).isEmpty();
     }
   }
