@@ -80,6 +80,7 @@ class DemoTest {
 
   @Test
   @Tag("real-chromium")
+  @Tag("nightly")
   void playsADayOfModelServersWhoseConsolePlotsTheFirstTokens() throws IOException {
     ChildProcess demo = demo("--llm", "--stay");
     awaitTheDay(demo, "^KEDA .* GPU-hours");
