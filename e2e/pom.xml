@@ -211,7 +211,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Three real swarms, whose tests mostly wait, and so run side by side. They need root: make e2e PLATFORM=swarm. -->
+            <!-- Real swarms, whose tests mostly wait, and so run side by side. With three swarms at once, a program may
+                 take minutes to start on two slow cores. They need root: make e2e PLATFORM=swarm. -->
             <id>swarm</id>
             <phase>test</phase>
             <goals>
@@ -221,7 +222,7 @@
               <groups>swarm</groups>
               <excludedGroups>${long.runs}</excludedGroups>
               <skip>${swarm.skip}</skip>
-              <forkCount>3</forkCount>
+              <forkCount>2</forkCount>
               <properties>
                 <configurationParameters>
                   junit.jupiter.execution.parallel.enabled = true
