@@ -109,6 +109,11 @@ job "reports-activator" {
               header_up X-Forwarded-For {header.X-Forwarded-For}
               header_up X-Forwarded-Proto {header.X-Forwarded-Proto}
             }
+            # A reload fails the requests that wait here. `hold` would pass a 502 on to the client,
+            # but it repeats a GET whose connection was closed.
+            handle_errors {
+              abort
+            }
           }
           {{ end }}
         EOT

@@ -54,6 +54,39 @@ class NomadRecipesTest {
   }
 
   @Test
+  void aRequestThatWaitsForAnUnreachableReplicaGoesToTheNextOne() {
+    Activator exports = Activator.start(stand, "exports", Duration.ofSeconds(10));
+    String neverListens =
+        """
+        job "unreachable" {
+          group "web" {
+            network {
+              port "http" {}
+            }
+            service {
+              name     = "exports"
+              provider = "nomad"
+              port     = "http"
+            }
+            task "sleep" {
+              driver = "raw_exec"
+              config {
+                command = "/bin/sleep"
+                args    = ["infinity"]
+              }
+            }
+          }
+        }
+        """;
+    stand
+        .nomad()
+        .command("job", "run", "-detach", SCENE.write("unreachable.hcl", neverListens).toString());
+    Await.until("its address", () -> !stand.nomad().get("/v1/service/exports").isEmpty());
+
+    assertThat(exports.wakeUp(3)).hasSize(3).allMatch(Answer::isServed);
+  }
+
+  @Test
   void theRoomForADeployIsAddedOnceAndOutlastsThePlans() {
     String check =
         POLICIES.promise(
