@@ -31,7 +31,7 @@ final class PolicyMeters {
         "time by which the next request must come, Unix seconds; the labels tell the job and the error of the last one"),
     REMOVED(
         "pfy_optimizer_removed_timestamp_seconds",
-        "time until which no request is due, because Nomad no longer has the policy, Unix seconds");
+        "time until which no request is due, because the policy is gone or has another load, Unix seconds");
 
     private final String metric;
     private final String help;

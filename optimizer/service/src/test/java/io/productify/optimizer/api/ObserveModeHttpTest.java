@@ -8,6 +8,7 @@ import io.quarkus.test.junit.QuarkusTestProfile;
 import io.quarkus.test.junit.TestProfile;
 import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,33 @@ class ObserveModeHttpTest {
         .contains("pfy_optimizer_desired_replicas{app=\"observed\",group=\"web\"} 40.0")
         .contains("pfy_optimizer_planned_replicas{app=\"observed\",group=\"web\"} 36.0")
         .contains("pfy_optimizer_requests_total{outcome=\"planned\"}");
+  }
+
+  @Test
+  void aServiceWithAnotherLoadEndsItsEarlierApplicationUnlessThatStillAsks() {
+    List.of("a", "b", "a", "b", "b", "a").forEach(load -> askOnSwarm("shared", load));
+    List.of("a", "b", "b", "b").forEach(load -> askOnSwarm("changed", load));
+
+    assertThat(given().get("/metrics").asString())
+        .contains("pfy_optimizer_removed_timestamp_seconds{app=\"a\",group=\"changed\"}")
+        .doesNotContain("pfy_optimizer_desired_replicas{app=\"a\",group=\"changed\"}")
+        .contains("pfy_optimizer_desired_replicas{app=\"b\",group=\"changed\"}")
+        .doesNotContainPattern("pfy_optimizer_removed_timestamp_seconds.*shared");
+  }
+
+  private static void askOnSwarm(String service, String load) {
+    given()
+        .header("Authorization", "Bearer right")
+        .contentType(ContentType.JSON)
+        .body(
+            """
+            {"check": {"name": "swarmctl", "source": "swarm", "group": "%s", "metric_app_name": "%s"},
+             "current_replicas": 4, "min_replicas": 1, "max_replicas": 50}
+            """
+                .formatted(service, load))
+        .post("/optimize")
+        .then()
+        .statusCode(200);
   }
 
   @Test

@@ -50,6 +50,7 @@ public final class OptimizeResource {
   private final NodeDemand nodes;
   private final MetricsSource source;
   private final ServingStates served;
+  private final LoadChanges loadChanges;
 
   OptimizeResource(
       PlanRequestReader reader,
@@ -57,7 +58,9 @@ public final class OptimizeResource {
       Outcomes outcomes,
       NodeDemand nodes,
       MetricsSource source,
-      ServingStates served) {
+      ServingStates served,
+      LoadChanges loadChanges) {
+    this.loadChanges = loadChanges;
     this.served = served;
     this.source = source;
     this.nodes = nodes;
@@ -136,6 +139,7 @@ public final class OptimizeResource {
     return planner
         .inTime(reader.planRequest(body, tokenInHeader, dryRun))
         .invoke(request -> requireKnownQuery(request, readOnly))
+        .invoke(loadChanges::asked)
         .chain(request -> plan(request, arrivedNanos))
         .map(decision ->
             OptimizeResponse.of(
