@@ -44,6 +44,14 @@ class ConsolePageTest {
   }
 
   @Test
+  void aBrowserKeepsNoFileThatAnUpgradeReplaces() throws IOException {
+    given().get("/").then().header("Cache-Control", equalTo("no-store"));
+    for (String path : matches(LOADED, FILES.resolve("index.html"))) {
+      given().get(path).then().header("Cache-Control", equalTo("no-store"));
+    }
+  }
+
+  @Test
   void everythingThePageLoadsIsServed() throws IOException {
     List<String> loaded = matches(LOADED, FILES.resolve("index.html"));
     assertThat(loaded).anyMatch(path -> path.startsWith("/console/"));
