@@ -14,7 +14,8 @@ import java.util.Optional;
 public final class PlanJson {
 
   // A caller keeps up to 10,000 plans in memory, so their parts are short.
-  private static final int MAX_REASON_LENGTH = 500;
+  private static final int MAX_REASON_LENGTH = 2_000;
+  private static final int MAX_SHORT_REASON_LENGTH = 500;
   private static final int MAX_NAME_LENGTH = 100;
   private static final int MAX_FLOORS = 100;
   private static final int MAX_QUERY_LENGTH = 16_384;
@@ -66,7 +67,7 @@ public final class PlanJson {
         line(answer, "decision_id", MAX_NAME_LENGTH),
         line(answer, "regime", MAX_NAME_LENGTH),
         answer.decimal("drift_score").stream().filter(Double::isFinite).findAny(),
-        line(answer, "short_reason", MAX_REASON_LENGTH));
+        line(answer, "short_reason", MAX_SHORT_REASON_LENGTH));
   }
 
   /** The plan holds without them, so floors that cannot be read are none. */

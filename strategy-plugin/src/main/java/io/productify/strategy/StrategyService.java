@@ -30,7 +30,7 @@ import java.util.concurrent.Executor;
 final class StrategyService extends StrategyPluginServiceGrpc.StrategyPluginServiceImplBase {
 
   private static final int MAX_NAME_LENGTH = 256;
-  private static final int MAX_REASON_LENGTH = 1_000;
+  private static final int MAX_REASON_LENGTH = 3_000;
   private static final int MAX_META_LENGTH = 300;
 
   // A protobuf timestamp may have the years 0001 to 9999.

@@ -280,7 +280,7 @@ class HttpOptimizerTest {
         "{\"desired\":[3],\"step_seconds\":15,\"engine\":\"%s\",\"reason\":\"a\\nb%s\","
             + "\"regime\":\"%s\",\"decision_id\":\"%s\"}";
     String name = "n".repeat(100);
-    String reason = "r".repeat(500 - 3);
+    String reason = "r".repeat(2_000 - 3);
     try (StubOptimizer optimizer =
         StubOptimizer.answering(200, body.formatted(name, reason, name, name))) {
       Plan longest = ((Planned) askFor(optimizer, 10)).plan();
