@@ -10,6 +10,7 @@ import io.productify.swarm.watch.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One line of {@code swarmctl doctor}.
@@ -30,7 +31,9 @@ record Finding(String part, String state, String text) {
             .unless(
                 !labels.enabled() || labels.mistake().isPresent(),
                 MISSING,
-                labels.mistake().orElse("add swarmctl.enable=true under deploy.labels")));
+                labels
+                    .mistake()
+                    .orElse("swarmctl.enable is not true: set it under deploy.labels")));
     all.add(
         ok("limits", "100 % is " + service.cpus() + " CPUs")
             .unless(
@@ -80,6 +83,17 @@ record Finding(String part, String state, String text) {
         .toList();
   }
 
+  /** Names the limits of a replica that some labels state, if any. */
+  static Optional<Finding> ofStatedLimits(Labels labels) {
+    List<String> stated =
+        Stream.of(
+                "requests_per_second_per_replica", "concurrency_per_replica", "max_cpu_utilization")
+            .flatMap(name -> labels.get(name).map(value -> name + "=" + value).stream())
+            .toList();
+    return Optional.of(ok("stated", "the limit of a replica: " + String.join(", ", stated)))
+        .filter(_ -> !stated.isEmpty());
+  }
+
   static Finding ofIgnored(String label, String cause) {
     return new Finding("labels", HINT, label + " is ignored: it " + cause);
   }
@@ -109,7 +123,7 @@ record Finding(String part, String state, String text) {
                 HINT,
                 "no requests for "
                     + app
-                    + " are counted: set --traefik, or swarmctl.app to Traefik's name of the service"),
+                    + " are counted: check that Traefik runs and gets requests, that --traefik names it, and that swarmctl.app is its name of the service"),
         ok("forecast", "Prometheus has the load of " + app)
             .unless(
                 row.decision().filter(Decision::forecast).isEmpty(),

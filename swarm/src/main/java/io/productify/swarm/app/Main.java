@@ -13,6 +13,7 @@ import io.productify.swarm.docker.Service;
 import io.productify.swarm.drain.DeployRoom;
 import io.productify.swarm.drain.Move;
 import io.productify.swarm.drain.Mover;
+import io.productify.swarm.labels.Labels;
 import io.productify.swarm.watch.Row;
 import io.productify.swarm.watch.WatchLoop;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -88,8 +90,11 @@ public final class Main {
     Service service = cluster.requireService(name);
     WatchLoop loop = measured(settings, each -> each.id().equals(service.id()));
     List<Finding> findings = new ArrayList<>(Finding.of(service, loop.rows().stream().findAny()));
-    loop.ignoredLabels(service)
-        .forEach((label, cause) -> findings.add(Finding.ofIgnored(label, cause)));
+    Map<String, String> ignored = loop.ignoredLabels(service);
+    Finding.ofStatedLimits(
+            new Labels(service).without(label -> ignored.containsKey("swarmctl." + label)))
+        .ifPresent(findings::add);
+    ignored.forEach((label, cause) -> findings.add(Finding.ofIgnored(label, cause)));
     findings.addAll(Finding.ofTimeZone(cluster.services()));
     System.out.println(
         json

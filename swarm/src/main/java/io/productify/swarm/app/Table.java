@@ -18,7 +18,7 @@ final class Table {
 
   static String of(List<Row> rows) {
     if (rows.isEmpty()) {
-      return "No service has the label yet: docker service update --label-add swarmctl.enable=true SERVICE";
+      return "No service has swarmctl.enable=true: docker service update --label-add swarmctl.enable=true SERVICE";
     }
     String format =
         "%-"

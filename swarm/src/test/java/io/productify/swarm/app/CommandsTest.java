@@ -80,6 +80,23 @@ class CommandsTest {
   }
 
   @Test
+  void theDoctorNamesTheStatedLimits() {
+    Labels labels =
+        new Labels(
+            Service.of(
+                Made.service(1)
+                    .with(
+                        "Spec/Labels",
+                        Map.of(
+                            "swarmctl.max_cpu_utilization", "70",
+                            "swarmctl.concurrency_per_replica", "8"))));
+
+    assertThat(Finding.ofStatedLimits(labels).orElseThrow().text())
+        .endsWith(": concurrency_per_replica=8, max_cpu_utilization=70");
+    assertThat(Finding.ofStatedLimits(labels.without(_ -> true))).isEmpty();
+  }
+
+  @Test
   void theDoctorNamesAllThatBlocksAScaleDownAndFailsForAMissingSignal() {
     List<Finding> findings =
         doctor(
