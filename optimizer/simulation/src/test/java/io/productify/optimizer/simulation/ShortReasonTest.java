@@ -1,5 +1,6 @@
 package io.productify.optimizer.simulation;
 
+import io.productify.optimizer.plan.request.Parameter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.pipeline.ShortReason;
@@ -53,6 +54,25 @@ class ShortReasonTest {
                 && Pattern.compile("\\d[\\d.]*").matcher(text).results().count() <= 4)
         .noneMatch(text -> text.contains("score"))
         .allMatch(text -> text.matches("(Keeping \\d+ replicas?|Scaling \\d+ → \\d+): [^;]+"));
+  }
+
+  @Test
+  void aScaleDownOfHybridIsNotExplainedByARuleThatWouldWait() {
+    Run shop =
+        new Scenario()
+            .load(second -> 30)
+            .limits(2, 20)
+            .earlierCount(12)
+            .service(new ServiceProfile().cpu(new CpuProfile()))
+            .policy(Parameter.REQUESTS_PER_SECOND_PER_REPLICA, 10.0)
+            .policy(Parameter.LEARN_CAPACITY, false)
+            .hybrid()
+            .start();
+
+    assertThat(reasons(shop, 20))
+        .filteredOn(text -> text.startsWith("Scaling"))
+        .isNotEmpty()
+        .allMatch(text -> text.contains("that the load needs"));
   }
 
   @Test

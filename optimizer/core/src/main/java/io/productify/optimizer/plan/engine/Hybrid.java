@@ -63,8 +63,17 @@ public final class Hybrid implements Engine {
     int floor = floor(ruleInput);
     int[] counts = raised(planned.counts(), floor, problem);
     List<Plan.Note> notes = new ArrayList<>(planned.notes());
-    notes.addAll(Reactive.notes(ruleInput, false));
-    if (floor <= ruleInput.signals().total() && !Arrays.equals(counts, planned.counts())) {
+    int total = ruleInput.signals().total();
+    boolean raised = !Arrays.equals(counts, planned.counts());
+    // What the rules recommend explains neither a count of the planner nor a scale-down.
+    boolean recommended = floor > total || (raised && floor == total);
+    for (Plan.Note note : Reactive.notes(ruleInput, false)) {
+      notes.add(
+          recommended || note.kind() != Plan.Note.Kind.GROUNDS
+              ? note
+              : new Plan.Note(Plan.Note.Kind.OVERRULED, note.text()));
+    }
+    if (raised && floor <= total) {
       notes.add(Plan.Note.grounds("no fewer than %d by the rules".formatted(floor)));
     }
     return Plan.priced(problem, counts, planned.solution(), notes);
