@@ -268,8 +268,8 @@ public final class DecisionMetrics implements DecisionListener {
   /** Tells whether a note is about a compromise, and not only about the reason of a plan. */
   private static boolean isRemark(Plan.Note.Kind kind) {
     return kind != Plan.Note.Kind.GROUNDS
- && kind != Plan.Note.Kind.OVERRULED
- && kind != Plan.Note.Kind.NO_CHANGE;
+        && kind != Plan.Note.Kind.OVERRULED
+        && kind != Plan.Note.Kind.NO_CHANGE;
   }
 
   private Counter remarks(Plan.Note.Kind kind) {

@@ -1,9 +1,9 @@
 package io.productify.optimizer.simulation;
 
-import io.productify.optimizer.plan.request.Parameter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.productify.optimizer.pipeline.ShortReason;
+import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.CpuProfile;
 import io.productify.optimizer.simulation.service.ServiceProfile;
