@@ -137,6 +137,8 @@ class NomadStandTest {
                             ".*(the load needs|fail|slow|as long).*Scale-%s is paused%s.*"
                                 .formatted(direction, words)));
     Job job = stand.run(until.apply("2999-01-01"));
+    // Requests would fail at replicas that still start, and that rightly causes a scale-up.
+    Await.until("the first deployment", () -> !job.isDeploying());
     try (Visitors visitors = new Visitors(stand, job, rate)) {
       Await.until("a plan", () -> !applications("traefik:%s@nomad".formatted(name)).isEmpty());
       awaitPaused.accept(", and its end is mistyped");
