@@ -65,7 +65,7 @@ public final class Hybrid implements Engine {
     List<Plan.Note> notes = new ArrayList<>(planned.notes());
     int total = ruleInput.signals().total();
     boolean raised = !Arrays.equals(counts, planned.counts());
-    // What the rules recommend explains neither a count of the planner nor a scale-down.
+    // The rules' recommendation is the cause only if they add replicas, or keep all of them.
     boolean recommended = floor > total || (raised && floor == total);
     for (Plan.Note note : Reactive.notes(ruleInput, false)) {
       notes.add(

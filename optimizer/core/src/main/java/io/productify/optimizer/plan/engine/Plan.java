@@ -57,7 +57,7 @@ public record Plan(int[] counts, Optional<PlanPrice> price, Solution solution, L
       MANUAL_CHANGE,
       /** The reason for a plan that does not follow from the load alone. */
       GROUNDS,
-      /** What the reactive rules recommend, where something else has decided. */
+      /** A recommendation of the reactive rules that did not decide the count. */
       OVERRULED,
       /** The reason why the current count must stay. */
       NO_CHANGE
