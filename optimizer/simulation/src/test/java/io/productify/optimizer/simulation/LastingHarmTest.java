@@ -19,6 +19,7 @@ import io.productify.optimizer.learn.headroom.SloStatus;
 import io.productify.optimizer.plan.request.Parameter;
 import io.productify.optimizer.simulation.fault.Fault;
 import io.productify.optimizer.simulation.service.ServiceProfile;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -222,6 +223,21 @@ class LastingHarmTest {
         .isLessThan(6 * 8 * (fault == SLOW_DEPENDENCY ? 4 : 2));
     assertThat(shop.play("1h").capacity())
         .isGreaterThan(usual * (fault == SLOW_DEPENDENCY ? 0.25 : 0.85));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1m, 35", "true, 2m, 60", "false, 1m, 60", "false, 3m, 35"})
+  @Tag("slow")
+  void twoStallsOfADependencyLeaveTheCapacity(boolean stated, String length, int minutesApart) {
+    Run shop = (stated ? new Scenario().loadTested() : new Scenario()).start();
+    double before = shop.play("130m").capacity();
+
+    for (int minutes : List.of(minutesApart, 90)) {
+      assertThat(shop.play(minutes + "m", SLOW_DEPENDENCY.of(1).lasting(length)).lost())
+          .isPositive();
+    }
+
+    assertThat(shop.play("1m").capacity()).isCloseTo(before, withinPercentage(5));
   }
 
   @ParameterizedTest

@@ -213,7 +213,11 @@ final class Conclusion {
                 .anyMatch(each -> each.requests() > 0 && knee.queues(each))
             && ended.losses().bad() > Unloaded.FEW_ERRORS * ended.losses().requests();
     Onset onset =
-        new Onset((1 - ended.first().failedShare()) * ended.first().load(), probedRate, severe);
+        new Onset(
+            (1 - ended.first().failedShare()) * ended.first().load(),
+            probedRate,
+            severe,
+            beganLikeAStall());
     Optional<RelievedHarm> shortage =
         ended.relievedHarms().stream()
             .map(each -> each.withoutRefusals(found))
@@ -223,6 +227,18 @@ final class Conclusion {
             .findFirst();
     model = shortage.map(RelievedHarm::learned).orElse(model);
     return shortage.isPresent();
+  }
+
+  /**
+   * Overloaded replicas answer at least what they have just served well, until their queues are so
+   * long that clients leave. If they answer clearly less from the start, and no more has come,
+   * something else has stopped them.
+   */
+  private boolean beganLikeAStall() {
+    Sample first = ended.first();
+    double served = model.lastServed().rate();
+    return (1 + ProvenRate.MARGIN) * first.goodRate() < served
+        && relief.load() / first.replicas() <= (1 + ProvenRate.MARGIN) * served;
   }
 
   /**

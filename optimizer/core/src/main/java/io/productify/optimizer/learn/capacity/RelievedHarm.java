@@ -18,9 +18,10 @@ record RelievedHarm(
    * @param answered the good answers per second at its beginning
    * @param probedRate the rate of the probe that it has ended; 0 without one
    * @param severe whether requests have both waited and failed
+   * @param stalled whether it has begun like a stall of a dependency
    */
-  record Onset(double answered, double probedRate, boolean severe) {
-    static final Onset NONE = new Onset(0, 0, false);
+  record Onset(double answered, double probedRate, boolean severe, boolean stalled) {
+    static final Onset NONE = new Onset(0, 0, false, false);
   }
 
   /** A replica with fewer requests in progress is not short, whatever its requests suffer. */
@@ -111,10 +112,12 @@ record RelievedHarm(
 
   /**
    * Tells whether a failure is no coincidence. It is the second one, or it has come on the way to a
-   * stated limit, and is unlike the noise of the service.
+   * stated limit, and is unlike the noise of the service. A stall counts only as the third one.
    */
   private boolean isConclusive(double failed) {
-
+    if (onset.stalled && onset.probedRate == 0 && !replica.cap().hasReturned()) {
+      return false;
+    }
     AllowedLoad allowed = replica.allowed(conditions);
     boolean onTheWay =
         onset.probedRate > 0

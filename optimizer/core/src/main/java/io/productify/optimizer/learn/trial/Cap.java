@@ -61,6 +61,11 @@ public record Cap(double rate, Backoff backoff) {
     return !backoff.holds(epochSecond) && Double.isFinite(lifted(epochSecond));
   }
 
+  /** Tells whether its failure was the repetition of an earlier one. */
+  public boolean hasReturned() {
+    return backoff.seconds() >= RETURNED_SECONDS;
+  }
+
   private long secondsOver(long epochSecond) {
     return Math.abs(epochSecond - backoff.sinceEpochSecond()) - backoff.seconds();
   }
@@ -86,9 +91,9 @@ public record Cap(double rate, Backoff backoff) {
         && safe > SAME_HARM * rate) {
       return new Cap(
           safe,
-          backoff.seconds() < RETURNED_SECONDS
-              ? new Backoff(epochSecond, RETURNED_SECONDS)
-              : backoff.doubled(epochSecond, 0));
+          hasReturned()
+              ? backoff.doubled(epochSecond, 0)
+              : new Backoff(epochSecond, RETURNED_SECONDS));
     }
     return new Cap(
         Double.isFinite(lifted(epochSecond)) && !full

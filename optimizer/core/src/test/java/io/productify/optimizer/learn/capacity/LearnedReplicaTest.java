@@ -78,11 +78,15 @@ class LearnedReplicaTest {
                     .update(replica);
           }
         }
-        case "fails", "breaks" -> {
+        case "fails", "breaks", "stalls" -> {
           Sample harm = next(20, numbers[0], numbers[1], numbers[2]);
           Sample relief = next(40, numbers[0] / 2, numbers[3], 0);
           Onset onset =
-              new Onset(0, words[0].equals("breaks") ? numbers[0] : 0, numbers[1] > 2 * numbers[3]);
+              new Onset(
+                  0,
+                  words[0].equals("breaks") ? numbers[0] : 0,
+                  numbers[1] > 2 * numbers[3],
+                  words[0].equals("stalls"));
           replica = new RelievedHarm(replica, harm, relief, onset, conditions).measured(true);
           replica = new RelievedHarm(replica, harm, relief, onset, conditions).learned();
         }
