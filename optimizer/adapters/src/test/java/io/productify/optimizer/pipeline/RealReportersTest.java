@@ -34,6 +34,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -117,6 +118,15 @@ class RealReportersTest {
     }
     series.without(ago -> false).counter("http_requests_total{app=mixed,instance=a}", 10);
     series.scrapedEvery(60).counter("http_requests_total{app=mixed,instance=b}", 10);
+    series.scrapedEvery(15);
+    for (String state : List.of("down", "ended", "beside")) {
+      String lost = "{job=%s,instance=a}".formatted(state);
+      series.without(ago -> false).counter("own_total{job=%s,instance=b}".formatted(state), 10);
+      if (!state.equals("beside")) {
+        series.sample("own_total" + lost, -1200, 100);
+      }
+      series.sample("up" + lost, state.equals("ended") ? -1200 : 0, 0);
+    }
     series.to(prometheus);
     vertx = Vertx.vertx();
   }
@@ -135,7 +145,13 @@ class RealReportersTest {
 
   private MetricsReading reading(String load, int replicas, int secondsAgo) {
     Identity identity =
-        new Identity("shop", "", "", Optional.of(NamedLoad.parse(load, "")), List.of());
+        new Identity(
+            "shop",
+            "",
+            "",
+            Optional.of(
+                load.contains("(") ? NamedLoad.parse("query", load) : NamedLoad.parse(load, "")),
+            List.of());
     MetricsQuery query =
         new MetricsQuery(
             ScalingTarget.of("web", identity, ""), replicas, NOW.minusSeconds(secondsAgo));
@@ -161,6 +177,15 @@ class RealReportersTest {
   @ValueSource(strings = {"http:lost", "default:lost"})
   void replicasThatRunAndAreNotScrapedPutTheLoadInDoubtAlsoAfterARestart(String load) {
     assertThat(read(load, 7, 0).quality().doubt()).hasValue("4 of 7 replicas are measured");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"down, a scrape target of the query is down", "ended,", "beside,"})
+  void aQueryIsInDoubtWhileOneOfItsTargetsIsDown(String job, String doubt) {
+    MetricsWindow window = read("sum(rate(own_total{job=\"%s\"}[1m]))".formatted(job), 2, 0);
+
+    assertThat(newest(window)).isCloseTo(10, within(1e-4));
+    assertThat(window.quality().doubt().orElse(null)).isEqualTo(doubt);
   }
 
   @Test

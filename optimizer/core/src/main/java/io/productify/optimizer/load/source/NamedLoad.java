@@ -49,6 +49,12 @@ public record NamedLoad(String source, String name) {
           "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|`[^`]*+`|#[^\\n]*+",
           Pattern.DOTALL);
 
+  /** A selector that has matchers or a range. A mere name could also be that of a label. */
+  private static final Pattern SELECTOR =
+      Pattern.compile(
+          "(?<![\\w:])(?!(?i:or|and|unless|bool|atan2)\\b)[a-zA-Z_:][\\w:]*+(?:\\s*+\\{[^}]*+}|(?=\\s*+\\[))"
+              + "|\\{[^}]*+}");
+
   /**
    * Reads the value of {@code load}.
    *
@@ -90,7 +96,7 @@ public record NamedLoad(String source, String name) {
               .formatted(LONGEST_QUERY, checkQuery.strip().length()));
     }
     String query = NO_CODE.matcher(checkQuery).replaceAll(NamedLoad::withoutComment).strip();
-    String code = NO_CODE.matcher(query).replaceAll(text -> "_".repeat(text.group().length()));
+    String code = withBlankStrings(query);
     if (!isBalanced(code)) {
       throw new IllegalArgumentException(
           "is query, and the parentheses in the query of the check do not match");
@@ -101,6 +107,20 @@ public record NamedLoad(String source, String name) {
           "is query, and the query of the check is a constant: let it return requests per second");
     }
     return new NamedLoad(QUERY, load);
+  }
+
+  private static String withBlankStrings(String query) {
+    return NO_CODE.matcher(query).replaceAll(text -> "_".repeat(text.group().length()));
+  }
+
+  /** Returns the selectors in the query of a load that is one. */
+  public List<String> selectors() {
+    return SELECTOR
+        .matcher(withBlankStrings(name))
+        .results()
+        .map(found -> name.substring(found.start(), found.end()))
+        .distinct()
+        .toList();
   }
 
   private static String withoutComment(MatchResult found) {

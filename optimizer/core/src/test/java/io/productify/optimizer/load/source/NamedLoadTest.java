@@ -42,6 +42,20 @@ class NamedLoadTest {
     assertThat(NamedLoad.parse("query", given).name()).isEqualTo(read);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      value = {
+        "sum by (app) (rate(a_total [1m] offset 1d));a_total",
+        "rate(a{path=~\"/[0-9]{2}|b[1m]\"}[1m]) / 2;a{path=~\"/[0-9]{2}|b[1m]\"}",
+        "max_over_time(sum(rate(a {x=\"y\"}[1m]))[5m:1m]) OR {job=\"b\"};a {x=\"y\"}#{job=\"b\"}",
+        "rate(a:b[1m]) + irate(a:b[5m]) + rate(order[1m]);a:b#order"
+      })
+  void findsTheSelectorsOfAQuery(String query, String selectors) {
+    assertThat(NamedLoad.parse("query", query).selectors())
+        .containsExactly(selectors.split("#", -1));
+  }
+
   @Test
   void refusesAQueryThatIsEmptyTooLongOrCouldLeaveItsSum() {
     for (String query : List.of(" ", "# nothing", "x".repeat(2049), "a) or (b", "(a")) {

@@ -1,19 +1,30 @@
 package io.productify.optimizer.adapters.prometheus.queries;
 
 import io.productify.optimizer.adapters.prometheus.promql.CounterRates;
+import io.productify.optimizer.load.source.NamedLoad;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A load that is the result of the check's own query. Its series are added up in the store, so the
  * answer has one series.
- *
- * @param query PromQL without comments, whose parentheses match
  */
-record CheckQuery(String query, CounterRates rates) implements LoadQueries {
+public record CheckQuery(NamedLoad load, CounterRates rates) implements LoadQueries {
+
+  /**
+   * Returns the number of scrape targets that are down, and have had series of the query. After
+   * four hours a target is taken as removed, as a lost proxy is.
+   */
+  public Optional<String> downTargets() {
+    return load.selectors().stream()
+        .map("last_over_time(%s[4h])"::formatted)
+        .reduce("%s or %s"::formatted)
+        .map("count(up == 0 and on (job,instance) (%s))"::formatted);
+  }
 
   @Override
   public String requestRate(int span) {
-    return "sum((%s))".formatted(query);
+    return "sum((%s))".formatted(load.name());
   }
 
   @Override

@@ -39,7 +39,7 @@ public sealed interface LoadQueries
           new CpuSeries(settings, targets.stream().map(ScalingTarget::replicas).toList()), rates);
     }
     if (load.isQuery()) {
-      return new CheckQuery(load.name(), rates);
+      return new CheckQuery(load, rates);
     }
     return settings
         .sources()

@@ -333,9 +333,14 @@ public final class ApplicationReader {
   private Uni<MetricsReading> reading(MetricsQuery query, Read read) {
     LoadQueries load = read.load().queries(client.dialect());
     raiseDoubts(query, read, load);
-    return load.isCountedByProxy() && load instanceof SourceQueries
-        ? endedProxies.of(read.load(), read.scraped()).map(ended -> reading(query, read, ended))
-        : Uni.createFrom().item(reading(query, read, new int[read.scraped().reporters().length]));
+    Uni<int[]> ended =
+        load.isCountedByProxy() && load instanceof SourceQueries
+            ? endedProxies.of(read.load(), read.scraped())
+            : Uni.createFrom().item(new int[read.scraped().reporters().length]);
+    return ended.flatMap(proxies ->
+        presents
+            .targets(query, read.load())
+            .map(targets -> reading(query, read, proxies, targets)));
   }
 
   /** Has conventions and rhythm read again if the load suggests that they have changed. */
@@ -353,13 +358,14 @@ public final class ApplicationReader {
     }
   }
 
-  private MetricsReading reading(MetricsQuery query, Read read, int[] ended) {
+  private MetricsReading reading(MetricsQuery query, Read read, int[] ended, DataQuality targets) {
     PresentReader.Present present = read.present();
     LoadQueries load = read.load().queries(client.dialect());
     MetricsWindow window =
         read.scraped()
             .window()
-            .with(DataQuality.ofInput(roster(query.target()).flatMap(Roster::doubt)));
+            .with(DataQuality.ofInput(roster(query.target()).flatMap(Roster::doubt)))
+            .with(targets);
     int memorySteps = read.load().spans().memorySteps(window.grid().stepSeconds());
     return new MetricsReading(
         query.size() == Size.REQUIRED ? window.with(present.answer().quality()) : window,

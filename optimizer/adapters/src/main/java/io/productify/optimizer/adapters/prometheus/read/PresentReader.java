@@ -8,6 +8,7 @@ import io.productify.optimizer.adapters.prometheus.discovery.Findings;
 import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
 import io.productify.optimizer.adapters.prometheus.promql.Dialect;
 import io.productify.optimizer.adapters.prometheus.promql.NomadSeries;
+import io.productify.optimizer.adapters.prometheus.queries.CheckQuery;
 import io.productify.optimizer.adapters.prometheus.queries.Load;
 import io.productify.optimizer.adapters.prometheus.queries.OutcomeQueries;
 import io.productify.optimizer.adapters.prometheus.queries.RhythmQueries;
@@ -15,6 +16,8 @@ import io.productify.optimizer.adapters.prometheus.queries.SourceQueries;
 import io.productify.optimizer.adapters.prometheus.settings.PrometheusSettings;
 import io.productify.optimizer.adapters.prometheus.signals.ReplicaSizes;
 import io.productify.optimizer.adapters.prometheus.signals.SignalReader;
+import io.productify.optimizer.load.DataQuality;
+import io.productify.optimizer.load.DataQuality.Defect;
 import io.productify.optimizer.load.MetricsSource.MetricsQuery;
 import io.productify.optimizer.load.MetricsSource.Size;
 import io.productify.optimizer.load.ScalingTarget;
@@ -25,12 +28,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads all that a plan needs only of the present, with at most one query: outcomes, signals, sizes
- * and the rhythm.
+ * Reads all that a plan needs only of the present: outcomes, signals, sizes and the rhythm with at
+ * most one query, and the scrape targets.
  */
 final class PresentReader {
 
   private static final String JUMPING = "jumping";
+  private static final String DOWN = "down";
 
   private final QueryApi client;
   private final PrometheusSettings settings;
@@ -78,6 +82,31 @@ final class PresentReader {
                     .map(shared -> PrometheusAnswer.joined(own.asked(), List.of(own, shared)))
                     .orElse(own),
                 known.orElseGet(() -> sizesOf(query, own))));
+  }
+
+  /**
+   * Returns the quality of a load that is the check's own query. Its sum does not show that a
+   * scrape target is lost, so it would look like a lower load.
+   */
+  Uni<DataQuality> targets(MetricsQuery query, Load load) {
+    Optional<String> down =
+        load.queries(client.dialect()) instanceof CheckQuery own
+            ? own.downTargets()
+            : Optional.empty();
+    if (down.isEmpty()) {
+      return Uni.createFrom().item(DataQuality.COMPLETE);
+    }
+    return client
+        .instant(List.of("up"), Map.of(DOWN, down.get()), query.now())
+        .map(answer ->
+            answer.value(DOWN) > 0
+                ? DataQuality.of(Defect.ESTIMATED, "a scrape target of the query is down")
+                : answer.quality())
+        .onFailure()
+        .recoverWithItem(failure -> {
+          log.warn("The scrape targets of a query cannot be read", failure);
+          return DataQuality.ofInput(Optional.of("the scrape targets could not be read"));
+        });
   }
 
   /** Returns what is known without a query. */
