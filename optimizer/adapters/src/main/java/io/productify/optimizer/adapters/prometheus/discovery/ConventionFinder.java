@@ -1,6 +1,7 @@
 package io.productify.optimizer.adapters.prometheus.discovery;
 
 import io.productify.optimizer.adapters.prometheus.client.QueryApi;
+import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.promql.CounterRates;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.queries.ListQuery;
@@ -85,14 +86,8 @@ public final class ConventionFinder {
                 search(client, one),
                 multiples(settings.windowAt(now), STEP_SECONDS),
                 PromQl::selector);
-    return Uni.combine()
-        .all()
-        .unis(past, atPresent(client, one, now))
-        .with((earlier, present) ->
-            learn(
-                search(client, one),
-                Stream.concat(earlier.stream(), present.get(0).stream()).toList(),
-                now));
+    return QueryFailure.ofAll(List.of(past, atPresent(client, one, now).map(List::getFirst)))
+        .map(both -> learn(search(client, one), both.stream().flatMap(List::stream).toList(), now));
   }
 
   /** Tells whether the next reading of an application would search. */

@@ -1,6 +1,7 @@
 package io.productify.optimizer.adapters.prometheus.queries;
 
 import io.productify.optimizer.adapters.prometheus.client.PrometheusAnswer;
+import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.smallrye.mutiny.Uni;
 import java.util.LinkedHashMap;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The queries for a list of applications.
@@ -38,11 +38,10 @@ public record ListQuery<R>(Map<String, String> named, Function<PrometheusAnswer,
       return ask.apply(query.named()).map(query.split());
     }
     int half = members.size() / 2;
-    return Uni.combine()
-        .all()
-        .unis(
-            send(members.subList(0, half), write, ask),
-            send(members.subList(half, members.size()), write, ask))
-        .with((first, second) -> Stream.concat(first.stream(), second.stream()).toList());
+    return QueryFailure.ofAll(
+            List.of(
+                send(members.subList(0, half), write, ask),
+                send(members.subList(half, members.size()), write, ask)))
+        .map(halves -> halves.stream().flatMap(List::stream).toList());
   }
 }
