@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.productify.optimizer.api.guard.ApiException;
+import io.productify.optimizer.api.plan.DryRuns;
 import io.productify.optimizer.learn.objectives.Objectives.MissingHistogramException;
 import io.productify.optimizer.load.MetricsUnavailableException;
 import io.productify.optimizer.pipeline.ErrorCode;
@@ -34,6 +35,7 @@ import io.restassured.RestAssured;
 import io.restassured.http.ContentType;
 import io.restassured.response.ValidatableResponse;
 import io.restassured.specification.RequestSpecification;
+import jakarta.inject.Inject;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,6 +45,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -75,6 +78,13 @@ class OptimizeResourceTest {
   }
 
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  @Inject DryRuns dryRuns;
+
+  @Test
+  void noDryRunOfTheStartIsRefused() {
+    assertThat(dryRuns.run(Instant.now())).hasSize(3);
+  }
 
   @Test
   void answersTheSmallestRequestWithEveryField() throws IOException {
