@@ -5,6 +5,7 @@ import io.productify.optimizer.adapters.prometheus.client.QueryApi;
 import io.productify.optimizer.adapters.prometheus.client.QueryFailure;
 import io.productify.optimizer.adapters.prometheus.client.SampleSeries;
 import io.productify.optimizer.adapters.prometheus.client.ThrottledClient;
+import io.productify.optimizer.adapters.prometheus.discovery.ConventionFinder.Past;
 import io.productify.optimizer.adapters.prometheus.discovery.Rhythms;
 import io.productify.optimizer.adapters.prometheus.promql.PromQl;
 import io.productify.optimizer.adapters.prometheus.queries.ContainerQueries;
@@ -148,12 +149,16 @@ public final class PrometheusFleet implements FleetSource, AutoCloseable {
             ? queries.orElseThrow().cpu()
             : ScalingTarget.of("", identity, "").withRefusalsApart();
 
+    Load assumed = Load.assumed(settings, target);
+    Past past =
+        target.isCpu() ? new Past(assumed, grid) : awaited(rhythms.within(client, assumed, grid));
     List<UsageHistory> parts = new ArrayList<>();
     for (int from = 0; from < grid.length(); from += POINTS_PER_QUERY) {
       TimeGrid part = grid.part(from, Math.min(grid.length(), from + POINTS_PER_QUERY));
-      Load assumed = Load.assumed(settings, target);
-      Load load = target.isCpu() ? assumed : awaited(rhythms.within(client, assumed, part)).load();
-      parts.add(readOrSplit(load, queries, part));
+      parts.add(
+          part.endEpochSecond() < past.grid().startEpochSecond()
+              ? new UsageHistory(part, Map.of())
+              : readOrSplit(past.load(), queries, part));
     }
     return UsageHistory.joined(grid, parts);
   }
