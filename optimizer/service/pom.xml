@@ -189,6 +189,7 @@
                 <exclude>**/DecisionsHttpTest.java</exclude>
                 <exclude>**/DriftScenarioTest.java</exclude>
                 <exclude>**/LateAnswerTest.java</exclude>
+                <exclude>**/ObserveModeHttpTest.java</exclude>
                 <exclude>**/RealMicrometerTest.java</exclude>
                 <exclude>**/*$*</exclude>
               </excludes>

@@ -42,6 +42,8 @@ public record Certificates(Path store, Path certFile, Path keyFile) {
                     "it",
                     "-keyalg",
                     algorithm,
+                    "-keysize",
+                    algorithm.equals("RSA") ? "2048" : "256",
                     "-dname",
                     "CN=" + name,
                     "-ext",

@@ -10,9 +10,11 @@ import io.restassured.http.ContentType;
 import io.restassured.path.json.JsonPath;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Observe mode over HTTP, with recorded load. */
+@Tag("slow")
 @QuarkusTest
 @TestProfile(ObserveModeHttpTest.Observing.class)
 class ObserveModeHttpTest {

@@ -36,6 +36,8 @@ public record OwnCertificate(Path cert, Path key) {
                     "it",
                     "-keyalg",
                     algorithm,
+                    "-keysize",
+                    algorithm.equals("RSA") ? "2048" : "256",
                     "-dname",
                     "CN=" + name,
                     "-storetype",
