@@ -49,7 +49,7 @@ public record NamedLoad(String source, String name) {
           "\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|`[^`]*+`|#[^\\n]*+",
           Pattern.DOTALL);
 
-  /** A selector that has matchers or a range. A mere name could also be that of a label. */
+  /** A series selector with matchers or a range. A bare name is skipped: it may be a label. */
   private static final Pattern SELECTOR =
       Pattern.compile(
           "(?<![\\w:])(?!(?i:or|and|unless|bool|atan2)\\b)[a-zA-Z_:][\\w:]*+(?:\\s*+\\{[^}]*+}|(?=\\s*+\\[))"
@@ -113,7 +113,7 @@ public record NamedLoad(String source, String name) {
     return NO_CODE.matcher(query).replaceAll(text -> "_".repeat(text.group().length()));
   }
 
-  /** Returns the selectors in the query of a load that is one. */
+  /** Returns the series selectors of this load, which must be a query. */
   public List<String> selectors() {
     return SELECTOR
         .matcher(withBlankStrings(name))
